@@ -78,8 +78,8 @@ class DiscardedCancelsTest {
             String runId = client.newUntypedWorkflowStub("RefundWorkflow", options)
                     .start()
                     .getRunId();
-            new DiscardedCancels(client, new WorkflowCancels(new Withdrawals(STORE.transactions)))
-                    .applyBeforeStoring(key, runId, attempt, WorkflowRequestsTest.requests(STORE.transactions, true));
+            new DiscardedCancels(client, new WorkflowCancels(STORE.engine.withdrawals))
+                    .applyBeforeStoring(key, runId, attempt, WorkflowRequestsTest.requests(STORE.engine, true));
         }
     }
 

@@ -1,4 +1,6 @@
 package dev.refundfence.activity;
+import dev.refundfence.engine.types.Policy;
+import dev.refundfence.engine.Engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -61,15 +63,9 @@ class RefundActivitiesTest {
     @BeforeEach
     void registerActivities() {
         var worker = new Worker(database.dataSource(), provider);
-        var transactions = new Transactions(database.dataSource());
-        var balances = new PermitBalances();
+        Engine engine = worker.engine;
         activities = temporal.start(new RefundActivitiesImpl(
-                WorkflowRequestsTest.requests(transactions, true),
-                new WorkflowCancels(new Withdrawals(transactions)),
-                worker.claims,
-                StoreFixture.admissions(transactions, balances),
-                balances,
-                worker.steps,
+                WorkflowRequestsTest.requests(engine, true), new WorkflowCancels(engine.withdrawals), engine.claims, engine.admissions, worker.balances, engine.workerSteps,
                 key -> "/desk/" + key));
     }
 
@@ -183,7 +179,7 @@ class RefundActivitiesTest {
     @Test
     void cancel_is_postponed_while_recovering_from_database_restore() {
         RefundKey key = store.rows.key(store.accepted());
-        store.recovery().start(new AuditInfo("ann", "restored a backup"));
+        store.engine.recovery.start(new AuditInfo("ann", "restored a backup"));
 
         assertThat(activities.cancel(key)).isEqualTo(CancelResult.TRY_LATER);
     }

@@ -1,4 +1,5 @@
 package dev.refundfence.activity;
+import dev.refundfence.engine.Engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -37,20 +38,16 @@ class WorkflowRequestsTest {
     @AutoClose
     private static final StoreFixture STORE = StoreFixture.shared();
 
-    private final WorkflowRequests requiringSignatures = requests(STORE.transactions, false);
-    private final WorkflowRequests trustingNamespace = requests(STORE.transactions, true);
+    private final WorkflowRequests requiringSignatures = requests(STORE.engine, false);
+    private final WorkflowRequests trustingNamespace = requests(STORE.engine, true);
     private final String key = UUID.randomUUID().toString();
     private final String payment = STORE.payment();
     private final RefundRequest request = RefundRequest.of("shop", key, payment, 1500, "EUR");
 
-    static WorkflowRequests requests(Transactions transactions, boolean trustsNamespace) {
+    static WorkflowRequests requests(Engine engine, boolean trustsNamespace) {
         return new WorkflowRequests(
                 new RequestVerifier(Map.of("shop", List.of(OLD_SECRET, NEW_SECRET)), trustsNamespace),
-                new RefundRequests(
-                        StoreFixture.intake(transactions, StoreFixture::contract),
-                        new Payments(transactions),
-                        new Registrations(transactions, new Providers(Map.of()))),
-                new RejectedRequests(transactions));
+                engine.refundRequests, engine.rejectedRequests);
     }
 
     @Test
@@ -114,7 +111,7 @@ class WorkflowRequestsTest {
     @ParameterizedTest
     @ValueSource(strings = {"USD", "euro"})
     void rejected_request_is_recorded_only_if_the_caller_is_authenticated(String currency) {
-        var rejected = new RejectedRequests(STORE.transactions);
+        var rejected = STORE.engine.rejectedRequests;
         RefundRequest wrong = RefundRequest.of("shop", key, payment, 1500, currency);
 
         requiringSignatures.accept(wrong);
@@ -129,7 +126,7 @@ class WorkflowRequestsTest {
 
     @Test
     void invalid_start_is_recorded_only_if_the_caller_is_authenticated() {
-        var rejected = new RejectedRequests(STORE.transactions);
+        var rejected = STORE.engine.rejectedRequests;
         var wrongId = new IntakeResult.Rejected(RejectionCode.WORKFLOW_ID_INVALID, "workflow ID");
 
         requiringSignatures.recordRejection(request, "my-refund", wrongId);
@@ -142,7 +139,7 @@ class WorkflowRequestsTest {
 
     @Test
     void conflict_with_a_waiting_request_is_recorded_only_if_the_caller_is_authenticated() {
-        var rejected = new RejectedRequests(STORE.transactions);
+        var rejected = STORE.engine.rejectedRequests;
 
         requiringSignatures.recordConflict(request, CONFLICT);
         trustingNamespace.recordConflict(WRONG_SECRET.sign(request), CONFLICT);
@@ -154,7 +151,7 @@ class WorkflowRequestsTest {
 
     @Test
     void conflict_leaves_the_inbox_if_its_own_request_takes_the_key() {
-        var rejected = new RejectedRequests(STORE.transactions);
+        var rejected = STORE.engine.rejectedRequests;
         trustingNamespace.recordConflict(request, CONFLICT);
         trustingNamespace.recordConflict(RefundRequest.of("shop", key, payment, 900, "EUR"), CONFLICT);
 
@@ -166,7 +163,7 @@ class WorkflowRequestsTest {
 
     @Test
     void undecodable_input_is_recorded_only_if_the_caller_is_authenticated() {
-        var rejected = new RejectedRequests(STORE.transactions);
+        var rejected = STORE.engine.rejectedRequests;
         String canonical = """
                 {"amountMinor":1998.9999999999998,"caller":"shop","operationKey":"%s","paymentId":"p"}""".formatted(key);
         String signature = HexFormat.of()
@@ -188,7 +185,7 @@ class WorkflowRequestsTest {
     void workflow_id_identifies_input_that_has_no_key(String json) {
         trustingNamespace.recordUndecodable(json, "refund/shop/" + key, UNDECODABLE);
 
-        assertThat(new RejectedRequests(STORE.transactions).search(key)).hasSize(1);
+        assertThat(STORE.engine.rejectedRequests.search(key)).hasSize(1);
     }
 
     // If the inputs of the next two tests caused an exception, Temporal would retry the activity forever. The stuck run

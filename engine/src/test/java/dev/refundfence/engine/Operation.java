@@ -174,7 +174,7 @@ enum Operation {
     private static PreparedCall approve(StoreFixture store) {
         PreparedCall proposal = propose(store);
         long id = ((ResolutionResult.AwaitingApproval) proposal.run().apply(store)).id();
-        String effect = new Reviews(store.transactions)
+        String effect = store.engine.reviews
                 .proposals(List.of(id))
                 .getFirst()
                 .effect();
@@ -205,6 +205,6 @@ enum Operation {
                 send -> outcome,
                 new Response("OK", null, "{}"));
         var source = Reports.webhooks(StoreFixture.LEDGER, StoreFixture.ACCOUNT, proof);
-        return new PreparedCall(job, fixture -> new EvidenceInbox(fixture.transactions).store(source, event));
+        return new PreparedCall(job, fixture -> fixture.engine.evidenceInbox.store(source, event));
     }
 }

@@ -41,7 +41,7 @@ public final class Reports {
     public static void dispute(StoreFixture store, String paymentId, Dispute.Status status, long amountMinor) {
         var dispute = new Dispute(
                 "dp-" + paymentId, List.of("debit-" + paymentId), status, new Money(amountMinor, "EUR"), null);
-        new EvidenceInbox(store.transactions)
+        store.engine.evidenceInbox
                 .store(webhooks(StoreFixture.LEDGER, StoreFixture.ACCOUNT, false), dispute);
     }
 
@@ -53,6 +53,6 @@ public final class Reports {
                 send -> reported.outcome(),
                 new Response(reported.status().word(), reported.amount(), "{}"),
                 reported);
-        new EvidenceInbox(store.transactions).store(webhooks(StoreFixture.LEDGER, StoreFixture.ACCOUNT, proof), event);
+        store.engine.evidenceInbox.store(webhooks(StoreFixture.LEDGER, StoreFixture.ACCOUNT, proof), event);
     }
 }

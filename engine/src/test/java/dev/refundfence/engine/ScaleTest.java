@@ -95,10 +95,11 @@ class ScaleTest {
         store.asOwner("DELETE FROM provider_rate_limits");
         store.asOwner("INSERT IGNORE INTO metadata_index SELECT id, '%s', created_at FROM refund_jobs"
                 .formatted(MetadataIndex.hash("channel", "web")));
-        Map<String, Runnable> all = new LinkedHashMap<>();
-        all.putAll(deskPages(counted.transactions));
-        all.putAll(apiLists(counted.transactions));
-        all.putAll(periodicTasks(counted.transactions));
+        Engine engine = StoreFixture.started(counted.engineWith(settings -> settings.searchableMetadata(List.of("channel"))));
+Map<String, Runnable> all = new LinkedHashMap<>();
+        all.putAll(deskPages(engine));
+        all.putAll(apiLists(engine));
+        all.putAll(periodicTasks(engine));
         all.put("one refund", ScaleTest::oneRefund);
         Map<String, Long> rows = new LinkedHashMap<>();
         all.forEach((name, reader) -> {
@@ -109,10 +110,10 @@ class ScaleTest {
         return rows;
     }
 
-    private static Map<String, Runnable> deskPages(Transactions transactions) {
-        var work = new WorkList(transactions);
-        var counts = new BacklogCounts(transactions);
-        var search = new RefundSearch(transactions, List.of("channel"));
+    private static Map<String, Runnable> deskPages(Engine engine) {
+        var work = engine.workList;
+        var counts = engine.backlogCounts;
+        var search = engine.refundSearch;
         var key = new RefundKey(SHOP, new OperationKey("unknown-a-7"));
         Map<String, Runnable> pages = new LinkedHashMap<>();
         pages.put("work list", () -> work.page(null, WorkList.SortOrder.MONEY, 0, PAGE));
@@ -120,11 +121,11 @@ class ScaleTest {
         pages.put("alerts", counts::alerts);
         pages.put("providers' calls", counts::callsByHour);
         pages.put("a refund's entry in the work list", () -> work.find(key));
-        pages.put("a refund", () -> new RefundQueries(transactions).details(key));
-        pages.put("a payment", () -> new PaymentQueries(transactions).details("shop", "unknown-a-7"));
+        pages.put("a refund", () -> engine.refundQueries.details(key));
+        pages.put("a payment", () -> engine.paymentQueries.details("shop", "unknown-a-7"));
         pages.put(
                 "audit log",
-                () -> new AuditLog(transactions).page(new AuditLog.Filter(null, null, null, null, null), null, PAGE));
+                () -> engine.auditLog.page(new AuditLog.Filter(null, null, null, null, null), null, PAGE));
         for (RefundFilter filter : List.of(
                 new RefundFilter("queued-a-7", Set.of(), null, null, null, false, null, null, Ids.ANY),
                 new RefundFilter("web", Set.of(), null, null, null, false, null, null, Ids.ANY),
@@ -141,10 +142,10 @@ class ScaleTest {
         return pages;
     }
 
-    private static Map<String, Runnable> apiLists(Transactions transactions) {
-        var reviews = new Reviews(transactions);
-        var work = new WorkList(transactions);
-        var events = new UndeliveredEvents(transactions);
+    private static Map<String, Runnable> apiLists(Engine engine) {
+        var reviews = engine.reviews;
+        var work = engine.workList;
+        var events = engine.undeliveredEvents;
         Map<String, Runnable> lists = new LinkedHashMap<>();
         lists.put("approvals", () -> work.awaitingDecision(Reviews.HELD_APPROVAL, null, null, PAGE));
         lists.put("reviews", () -> work.awaitingDecision(null, null, null, PAGE));
@@ -160,7 +161,7 @@ class ScaleTest {
                         "provider's id", ofShop(Set.of(), null, new Ids(null, "pending-a-7", null, null)),
                         "bank reference", ofShop(Set.of(), null, new Ids(null, null, "74", null)))
                 .forEach((name, filter) -> lists.put(
-                        "a caller's refunds: " + name, () -> new RefundSearch(transactions).page(filter, null, PAGE)));
+                        "a caller's refunds: " + name, () -> engine.refundSearch.page(filter, null, PAGE)));
         return lists;
     }
 
@@ -168,22 +169,22 @@ class ScaleTest {
         return new RefundFilter(null, states, provider, SHOP.value(), null, false, null, null, ids);
     }
 
-    private static Map<String, Runnable> periodicTasks(Transactions transactions) {
-        var outbox = new EventOutbox(transactions);
+    private static Map<String, Runnable> periodicTasks(Engine engine) {
+        var outbox = engine.eventOutbox;
         Map<String, Runnable> tasks = new LinkedHashMap<>();
-        tasks.put("gauges", new BacklogCounts(transactions)::read);
-        tasks.put("top-ups", () -> new LowBalances(transactions).releaseToppedUp(PAGE));
-        tasks.put("orphan matching", () -> new OrphanMatcher(transactions).matchNext(PAGE));
+        tasks.put("gauges", engine.backlogCounts::read);
+        tasks.put("top-ups", () -> engine.lowBalances.releaseToppedUp(PAGE));
+        tasks.put("orphan matching", () -> engine.orphanMatcher.matchNext(PAGE));
         var inReview =
                 new RefundFilter(null, Set.of(RefundState.MANUAL_REVIEW), null, null, null, false, null, null, Ids.ANY);
-        tasks.put("runs of reviews", () -> new RefundSearch(transactions).page(inReview, null, PAGE));
+        tasks.put("runs of reviews", () -> engine.refundSearch.page(inReview, null, PAGE));
         tasks.put(
                 "dispatcher",
-                () -> StoreFixture.admissions(transactions, new PermitBalances())
+                () -> engine.admissions
                         .admitDueWork());
 
         tasks.put("event relay", () -> outbox.takeDue(SHOP, PAGE, Duration.ofHours(1)));
-        tasks.put("expiry", new PersonalDataEraser(transactions, Duration.ofDays(540))::eraseNextExpired);
+        tasks.put("expiry", engine.personalDataEraser::eraseNextExpired);
         tasks.put("event pruning", () -> outbox.prune(Duration.ofDays(30)));
         return tasks;
     }
@@ -210,7 +211,7 @@ class ScaleTest {
 
     @Test
     void provider_calls_per_hour_can_be_counted_despite_a_large_backlog() {
-        assertThat(new BacklogCounts(store.transactions)
+        assertThat(store.engine.backlogCounts
                         .callsByHour().stream()
                                 .mapToInt(BacklogCounts.HourlyCalls::sent)
                                 .sum())
@@ -222,8 +223,8 @@ class ScaleTest {
         store.asOwner(
                 "UPDATE refund_jobs SET review_reason = 'fix_and_resend', waits_for = 'review_fix_and_resend' WHERE operation_key = 'unknown-b-999'");
 
-        assertThat(new BacklogCounts(store.transactions).read().reviews()).containsEntry("fix_and_resend", 1L);
-        assertThat(new WorkList(store.transactions).page("fix_and_resend", WorkList.SortOrder.AGE, 0, PAGE))
+        assertThat(store.engine.backlogCounts.read().reviews()).containsEntry("fix_and_resend", 1L);
+        assertThat(store.engine.workList.page("fix_and_resend", WorkList.SortOrder.AGE, 0, PAGE))
                 .hasSize(1);
     }
 
@@ -234,7 +235,7 @@ class ScaleTest {
     }
 
     private static int listed(String reason) {
-        var work = new WorkList(store.transactions);
+        var work = store.engine.workList;
         int listed = 0;
         List<Reviews.OpenReview> page = work.awaitingDecision(reason, null, null, 500);
         while (!page.isEmpty()) {
@@ -250,7 +251,7 @@ class ScaleTest {
         store.asOwner("DELETE FROM dismissed_orphans WHERE observation_id ="
                 + " (SELECT id FROM provider_observations WHERE dedup_key = 'succeeded-b-999')");
 
-        assertThat(new Reviews(store.transactions).orphans(0, PAGE).items()).hasSize(1);
+        assertThat(store.engine.reviews.orphans(0, PAGE).items()).hasSize(1);
     }
 
     @Test
@@ -258,7 +259,7 @@ class ScaleTest {
         store.asOwner(
                 "UPDATE refund_jobs SET provider_refund_id = (SELECT provider_refund_id FROM provider_observations"
                         + " WHERE dedup_key = 'succeeded-a-0') WHERE operation_key = 'pending-a-0'");
-        var orphans = new OrphanMatcher(store.transactions);
+        var orphans = store.engine.orphanMatcher;
 
         assertThat(findsInOneRound(() -> orphans.matchNext(PAGE))).as("orphan").isTrue();
     }

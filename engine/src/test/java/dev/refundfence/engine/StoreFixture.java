@@ -1,4 +1,11 @@
 package dev.refundfence.engine;
+import dev.refundfence.engine.db.Tx;
+import dev.refundfence.engine.calls.ScriptedGateway;
+import dev.refundfence.engine.calls.Providers;
+import dev.refundfence.provider.ProviderGateway;
+import dev.refundfence.engine.types.Policy;
+import javax.sql.DataSource;
+import java.util.function.UnaryOperator;
 
 import static dev.refundfence.engine.fence.Claims.RateLimiter.UNLIMITED;
 
@@ -102,11 +109,9 @@ public final class StoreFixture implements AutoCloseable {
     private static final Set<OperatorPermissions.Role> BOTH_ROLES = Set.of(OperatorPermissions.Role.values());
 
     /** Operators may decide up to 1.00 EUR per payment without a second approval, so tests of the approval rules also cover that limit. */
-    public static final SingleOperatorLimits ALONE =
-            new SingleOperatorLimits(Map.of("EUR", 100L), Map.of("EUR", Money.MAX_MINOR));
+    public static final Policy POLICY = Policy.DEFAULT.withAloneLimits(Map.of("EUR", 100L), Map.of("EUR", Money.MAX_MINOR));
 
-    public static final OperatorPermissions STAFF =
-            staff(Map.of("ann", BOTH_ROLES, "bob", BOTH_ROLES, "cleo", BOTH_ROLES), ALONE);
+public static final Function<String, Set<OperatorPermissions.Role>> STAFF = staff(Map.of("ann", BOTH_ROLES, "bob", BOTH_ROLES, "cleo", BOTH_ROLES));
 
     static final int CONNECTIONS = 24;
 
@@ -116,7 +121,8 @@ public final class StoreFixture implements AutoCloseable {
     public final DatabaseServer server;
     public final SchemaAccess access;
     public final HikariDataSource pool;
-    public final Transactions transactions;
+    public final Engine engine;
+public final Transactions transactions;
     public final Rows rows;
     public final Payments payments;
     public final PaymentIntake paymentIntake;
@@ -133,20 +139,67 @@ public final class StoreFixture implements AutoCloseable {
         this.access = access;
         this.pool = pool;
         close = pool::close;
-        transactions = new Transactions(pool);
-        transactions.failOnDeadlock();
-        rows = new Rows(transactions);
-        payments = new Payments(transactions);
-        paymentIntake = new PaymentIntake(transactions);
-        disputes = new DisputeInbox(transactions);
-        refundIntake = intake(transactions, StoreFixture::contract);
-        claims = claims(Duration.ofSeconds(30));
-        calls = new FencedCalls(transactions, StoreFixture::contract, StoreFixture::account, BEGIN_WITHIN);
-        writes = new ClosingSteps(transactions, "worker-1", StoreFixture::contract);
-        cancels = new Cancellations(transactions);
-        resolutions = new Resolutions(
-                transactions, StoreFixture::contract, StoreFixture::fullyCaptured, STAFF, new DailyLimits(Map.of()));
-    }
+        engine = engine(new ScriptedGateway());
+transactions = engine.transactions;
+rows = new Rows(transactions);
+payments = engine.payments;
+paymentIntake = engine.paymentIntake;
+disputes = engine.disputeInbox;
+refundIntake = engine.refundIntake;
+claims = engine.claims;
+calls = engine.fencedCalls;
+writes = new ClosingSteps(engine.fencedWrites);
+cancels = engine.cancellations;
+resolutions = engine.resolutions;
+}
+
+/** The tests' settings for an engine whose only provider is {@link #LEDGER}. No time limit can run out on a slow machine. */
+public static Engine.Builder builder(DataSource database, ProviderGateway ledger) {
+return builder(database, new Providers(Map.of(LEDGER, ledger)));
+}
+
+public static Engine.Builder builder(DataSource database, Providers providers) {
+return Engine.builder(database, providers).policy(POLICY).operatorRoles(STAFF).workerName("worker-1").maxDelayAfterClaim(BEGIN_WITHIN).admissionTimeout(Duration.ofHours(1)).nanoClock(() -> 0);
+}
+
+/** An engine like {@link #engine} on other connections, which retries deadlocks as the application does. */
+public static Engine engineOn(DataSource database) {
+return builder(database, new ScriptedGateway()).build();
+}
+
+/** Another instance on these tables, with this provider. */
+public Engine engine(ProviderGateway ledger) {
+return engine(ledger, settings -> settings);
+}
+
+public Engine engine(ProviderContract contract) {
+return engine(new ScriptedGateway(contract));
+}
+
+public Engine engine(Policy policy) {
+return engineWith(settings -> settings.policy(policy));
+}
+
+public Engine engineWith(UnaryOperator<Engine.Builder> settings) {
+return engine(new ScriptedGateway(), settings);
+}
+
+public Engine engine(ProviderGateway ledger, UnaryOperator<Engine.Builder> settings) {
+return engine(new Providers(Map.of(LEDGER, ledger)), settings);
+}
+
+/** Another instance on these tables. A deadlock fails its transaction, so that a test notices a wrong order of locks. */
+public Engine engine(Providers providers, UnaryOperator<Engine.Builder> settings) {
+Engine other = settings.apply(builder(pool, providers)).build();
+other.transactions.failOnDeadlock();
+return other;
+}
+
+/** Checks the database, as an instance does when it starts. Until then, an engine admits no sends and reports an outage. */
+public static Engine started(Engine engine) {
+engine.dataLossDetector.checkDatabase();
+return engine;
+}
 
     /**
      * Returns a fixture with empty tables. Its schema and pool are reused after {@link #close}, so a test that changes tables, privileges
@@ -181,38 +234,14 @@ public final class StoreFixture implements AutoCloseable {
         return new StoreFixture(server, access, Databases.pool(proxy.through(login()), "line", 1));
     }
 
-    /** An intake that queues every refund, has no daily limits, and requires no approval for a caller's refunds. */
-    public static RefundIntake intake(Transactions transactions, Function<String, ProviderContract> contracts) {
-        return intake(transactions, contracts, new DailyLimits(Map.of()), Map.of());
-    }
 
-    /** An intake that queues every refund. */
-    public static RefundIntake intake(
-            Transactions transactions,
-            Function<String, ProviderContract> contracts,
-            DailyLimits limits,
-            Map<String, Long> approvalAbove) {
-        return new RefundIntake(transactions, contracts, limits, approvalAbove, ALONE, new WorkflowStart.Queued());
-    }
 
-    /** Permissions with fixed roles. Operator names are matched ignoring case. */
-    public static OperatorPermissions staff(
-            Map<String, Set<OperatorPermissions.Role>> roles, SingleOperatorLimits alone) {
-        return new OperatorPermissions(
-                name -> roles.entrySet().stream()
-                        .filter(entry -> entry.getKey().equalsIgnoreCase(name))
-                        .flatMap(entry -> entry.getValue().stream())
-                        .collect(Collectors.toSet()),
-                alone);
-    }
+/** Fixed roles. Operator names are matched ignoring case. */
+public static Function<String, Set<OperatorPermissions.Role>> staff(Map<String, Set<OperatorPermissions.Role>> roles) {
+return name -> roles.entrySet().stream().filter(entry -> entry.getKey().equalsIgnoreCase(name)).flatMap(entry -> entry.getValue().stream()).collect(Collectors.toSet());
+}
 
-    public static ProviderContract contract(String provider) {
-        return provider.equals(LEDGER) ? CONTRACT : null;
-    }
 
-    public static String account(String provider) {
-        return provider.equals(LEDGER) ? ACCOUNT : null;
-    }
 
     public DatabaseLogin login() {
         return login(access);
@@ -222,29 +251,19 @@ public final class StoreFixture implements AutoCloseable {
         return new DatabaseLogin(access.url(), access.user(), access.password());
     }
 
-    /** The recovery mode commands for the ledger, with a new data loss detector. */
-    public Recovery recovery() {
-        return new Recovery(transactions, new DataLossDetector(transactions), Set.of(LEDGER));
-    }
 
     /** Ann turns recovery mode on, ends it with "data may be lost", and resumes the ledger. */
     public void recoverFromDataLoss() {
         var by = new AuditInfo("ann", "restored a backup");
-        Recovery recovery = recovery();
-        recovery.start(by);
-        recovery.endWithDataLoss(by);
+        engine.recovery.start(by);
+engine.recovery.endWithDataLoss(by);
         rows.resumeSends();
     }
 
     public Claims claims(Duration lease) {
-        return new Claims(transactions, new Claims.Holder("worker-1", any -> lease), StoreFixture::account);
+        return engineWith(settings -> settings.lease(lease)).claims;
     }
 
-    /** The dispatcher's admissions for the ledger, with a timeout that is long enough for any slow machine. */
-    public static Admissions admissions(Transactions transactions, PermitBalances balances) {
-        var ledger = new Admissions.Account(LEDGER, ACCOUNT, CONTRACT);
-        return new Admissions(transactions, List.of(ledger), balances, Duration.ofHours(1), () -> true);
-    }
 
     /** Registers a new payment of 100.00 EUR, and returns its ID. */
     public String payment() {
@@ -438,7 +457,7 @@ public final class StoreFixture implements AutoCloseable {
                 new ProviderEvent.RefundRef(rows.job(jobId).getProviderKey(), null),
                 send -> outcome,
                 new Response(outcome.word(), null, "{}"));
-        var result = new EvidenceInbox(transactions).store(Reports.webhooks(LEDGER, ACCOUNT, isProof), event);
+        var result = engine.evidenceInbox.store(Reports.webhooks(LEDGER, ACCOUNT, isProof), event);
         return ((EvidenceInbox.InboxResult.Matched) result).observationId();
     }
 
@@ -465,7 +484,7 @@ public final class StoreFixture implements AutoCloseable {
     }
 
     public ResolutionResult approve(long proposal, String approver) {
-        String effect = new Reviews(transactions)
+        String effect = engine.reviews
                 .proposals(List.of(proposal))
                 .getFirst()
                 .effect();
@@ -476,7 +495,7 @@ public final class StoreFixture implements AutoCloseable {
     public void asOwner(String statement) {
         DatabaseLogin migration = new DatabaseLogin(access.url(), access.migrationUser(), access.migrationPassword());
         try (HikariDataSource owner = Databases.pool(migration, "time", 1)) {
-            new Transactions(owner).write(sql -> sql.execute(statement));
+            Engine.transactions(owner, Policy.DEFAULT).write(sql -> sql.execute(statement));
         }
     }
 
@@ -500,7 +519,7 @@ public final class StoreFixture implements AutoCloseable {
     }
 
     /** Recomputes the payment's balance and cases, as the engine does after its rows change. */
-    public static PaymentBooks recount(DSLContext sql, String caller, String paymentId) {
+    public static PaymentBooks recount(Tx sql, String caller, String paymentId) {
         LockedPayment payment = LockedPayment.lockExisting(sql, caller, paymentId);
         payment.markForRecount();
         return payment.books();

@@ -49,13 +49,12 @@ public final class BatchFileService {
     private final Set<String> callers;
 
     BatchFileService(
-            BatchUploads uploads,
-            BatchReports reports,
+            BatchUploads uploads, PendingUploads waitingFiles, BatchReports reports,
             Providers providers,
             Bulkhead bulkhead,
             RefundsProperties properties) {
         this.uploads = uploads;
-        this.waitingFiles = new PendingUploads(uploads.transactions());
+        this.waitingFiles = waitingFiles;
         this.reports = reports;
         this.providers = providers;
         this.bulkhead = bulkhead;

@@ -1,4 +1,5 @@
 package dev.refundfence.app.cli;
+import dev.refundfence.engine.types.Policy;
 
 import dev.refundfence.app.settings.RefundsProperties.Db;
 import dev.refundfence.app.settings.SettingsCheck;
@@ -47,7 +48,7 @@ final class Migrate implements Callable<Integer> {
         DatabaseStartup.migrate(
                 new Schema(
                         new DatabaseLogin(url, owner, migrationPassword(db)),
-                        SettingsCheck.bindDuplicateThreshold(loaded),
+                        Policy.DEFAULT.withDuplicateThreshold(SettingsCheck.bindDuplicateThreshold(loaded)),
                         System.out::println),
                 new DatabaseLogin(url, user, db.password()),
                 db.userHosts());

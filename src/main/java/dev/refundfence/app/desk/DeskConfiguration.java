@@ -34,7 +34,7 @@ import org.webjars.WebJarVersionLocator;
 
 /** Configures Spring MVC for the desk, the operators' web application. Nothing here affects a request outside {@code /desk}. */
 @Configuration(proxyBeanMethods = false)
-@Import(BacklogCounts.class)
+
 class DeskConfiguration implements WebMvcConfigurer {
 
     private static final String HTMX_LOCATION =

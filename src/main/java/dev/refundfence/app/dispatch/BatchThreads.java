@@ -19,7 +19,7 @@ final class BatchThreads implements SmartLifecycle {
     private static final Logger LOG = LoggerFactory.getLogger(BatchThreads.class);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
     private static final Duration IDLE_POLL_INTERVAL = Duration.ofSeconds(2);
-    private static final Duration BATCH_LEASE = Duration.ofSeconds(5);
+    private static final Duration STOP_LIMIT = Duration.ofSeconds(5);
     private static final Duration COUNT_LIMIT = Duration.ofMinutes(30);
 
     // Counting 100,000 lines takes seconds, so pause for 19 times as long after each count. Counting then uses 5% of
@@ -35,9 +35,9 @@ final class BatchThreads implements SmartLifecycle {
     private long nextCountAtNanos = System.nanoTime();
     private volatile boolean isRunning;
 
-    BatchThreads(Transactions transactions, RefundIntake intake, BatchProviders providers, TaskWatch watch) {
+    BatchThreads(Transactions transactions, BatchRunner runner, TaskWatch watch) {
         this.transactions = transactions;
-        this.runner = new BatchRunner(transactions, intake, providers, BATCH_LEASE);
+        this.runner = runner;
         this.checks = new PollingTask("batch-check", TaskWatch.USUAL_LIMIT, watch);
         this.runs = new PollingTask("batch-run", TaskWatch.USUAL_LIMIT, watch);
         this.counts = new PollingTask("batch-count", COUNT_LIMIT, watch);
@@ -72,9 +72,9 @@ final class BatchThreads implements SmartLifecycle {
         checks.stop();
         runs.stop();
         counts.stop();
-        checks.awaitEnd(BATCH_LEASE);
-        runs.awaitEnd(BATCH_LEASE);
-        counts.awaitEnd(BATCH_LEASE);
+        checks.awaitEnd(STOP_LIMIT);
+        runs.awaitEnd(STOP_LIMIT);
+        counts.awaitEnd(STOP_LIMIT);
         isRunning = false;
     }
 

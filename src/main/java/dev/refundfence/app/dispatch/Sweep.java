@@ -28,13 +28,13 @@ final class Sweep {
     private final PendingUploads waitingFiles;
     private final RejectedRequests rejectedRequests;
 
-    Sweep(Transactions transactions, PersonalDataEraser personalContent) {
+    Sweep(LowBalances lowBalances, OrphanMatcher orphanMatcher, PersonalDataEraser personalContent, PendingUploads waitingFiles, RejectedRequests rejectedRequests) {
 
-        this.lowBalances = new LowBalances(transactions);
-        this.orphanMatcher = new OrphanMatcher(transactions);
+        this.lowBalances = lowBalances;
+        this.orphanMatcher = orphanMatcher;
         this.personalContent = personalContent;
-        this.waitingFiles = new PendingUploads(transactions);
-        this.rejectedRequests = new RejectedRequests(transactions);
+        this.waitingFiles = waitingFiles;
+        this.rejectedRequests = rejectedRequests;
     }
 
     /**

@@ -51,8 +51,8 @@ class BacklogGauges {
     private final AtomicInteger databaseUp;
 
     @Autowired
-    BacklogGauges(Transactions transactions, RecoveryMonitor recovery, MeterRegistry registry) {
-        this(new BacklogCounts(transactions)::read, () -> recovery.lastStatus().isOn(), registry);
+    BacklogGauges(BacklogCounts backlog, RecoveryMonitor recovery, MeterRegistry registry) {
+        this(backlog::read, () -> recovery.lastStatus().isOn(), registry);
     }
 
     BacklogGauges(Supplier<Backlog> backlog, BooleanSupplier isInRecoveryMode, MeterRegistry registry) {

@@ -1,4 +1,5 @@
 package dev.refundfence.app.settings;
+import dev.refundfence.engine.types.Policy;
 
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.http.settings.KnownSettings;
@@ -108,7 +109,7 @@ public final class SettingsCheck {
     /** Binds the one setting outside {@code refunds.db} that decides what the database holds: a payment's cases depend on it. */
     public static int bindDuplicateThreshold(Binder settings) {
         return settings.bind(PREFIX + ".duplicate-threshold-percent", Integer.class)
-                .orElse(Transactions.DEFAULT_DUPLICATE_THRESHOLD_PERCENT);
+                .orElse(Policy.DEFAULT.duplicateThresholdPercent());
     }
 
     /** Binds and validates one provider's settings. Throws an {@link IllegalArgumentException} that lists all errors. */

@@ -70,16 +70,16 @@ public final class Settlements {
     private final Semaphore countingSlot = new Semaphore(1);
     private final Set<Long> fileIdsInProgress = ConcurrentHashMap.newKeySet();
 
-    Settlements(RefundsProperties properties, Transactions transactions, Bulkhead bulkhead) {
+    Settlements(RefundsProperties properties, SettlementFiles files, Statements statements, OpenDifferences openDifferences, Bulkhead bulkhead) {
         List<SettlementAccount> enabled = new ArrayList<>();
         properties
                 .enabledProviders()
                 .forEach((name, provider) -> enabled.add(new SettlementAccount(
                         name, provider.account(), provider.reportFormat(), provider.settlementDelay())));
         this.accounts = List.copyOf(enabled);
-        this.files = new SettlementFiles(transactions);
-        this.statements = new Statements(transactions);
-        this.openDifferences = new OpenDifferences(transactions);
+        this.files = files;
+        this.statements = statements;
+        this.openDifferences = openDifferences;
         this.bulkhead = bulkhead;
     }
 

@@ -1,4 +1,6 @@
 package dev.refundfence.app.startup;
+import dev.refundfence.engine.types.Policy;
+import dev.refundfence.engine.Engine;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.app.limits.RequestPools;
@@ -53,7 +55,7 @@ public final class DatabaseStartup {
             if (history.status() instanceof SchemaHistory.Status.BeforeBaseline) {
                 throw new IllegalStateException(history.problem());
             }
-            DatabaseChecks checks = new DatabaseChecks(new Transactions(pool), login);
+            DatabaseChecks checks = new DatabaseChecks(Engine.transactions(pool, Policy.DEFAULT), login);
             if (!checks.isUserDeniedDeletingResponses()) {
                 LOG.warn("the application's database user can delete rows from the append-only tables;"
                         + " create a separate user for the application and run the migrate command");
@@ -89,7 +91,7 @@ public final class DatabaseStartup {
         migrate(
                 new Schema(
                         new DatabaseLogin(url, migrationUser, migrationPassword),
-                        Transactions.DEFAULT_DUPLICATE_THRESHOLD_PERCENT,
+                        Policy.DEFAULT,
                         LOG::info),
                 new DatabaseLogin(url, user, password),
                 List.of());
@@ -124,7 +126,7 @@ public final class DatabaseStartup {
             if (problem != null) {
                 throw new IllegalStateException(problem);
             }
-            return reading.apply(new ConsistencyCheck(new Transactions(pool, _ -> {}, duplicateThresholdPercent)));
+            return reading.apply(new ConsistencyCheck(Engine.transactions(pool, Policy.DEFAULT.withDuplicateThreshold(duplicateThresholdPercent))));
         } catch (RuntimeException e) {
             throw DatabaseAdvice.APPLICATION.toStartRejection(login.url(), e);
         }

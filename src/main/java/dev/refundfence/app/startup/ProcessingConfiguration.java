@@ -33,10 +33,10 @@ import org.springframework.context.annotation.Import;
 @Configuration(proxyBeanMethods = false)
 @Import({
     PermitBalances.class,
-    UnansweredSends.class,
+    
     WorkflowRequests.class,
     WorkflowCancels.class,
-    WorkerSteps.class,
+    
     RefundActivitiesImpl.class,
     Dispatcher.class
 })
@@ -59,30 +59,7 @@ public class ProcessingConfiguration {
         return new Providers(gateways);
     }
 
-    @Bean
-    ProviderCall providerCall(
-            FencedCalls calls,
-            Providers providers,
-            ProviderControls controls,
-            EvidenceInbox inbox,
-            UnansweredSends unansweredSends) {
-        return new ProviderCall(calls, providers, controls, inbox, System::nanoTime, unansweredSends);
-    }
 
-    @Bean
-    Admissions admissions(
-            Transactions transactions,
-            Providers providers,
-            PermitBalances balances,
-            DataLossDetector detector,
-            RefundsProperties properties) {
-        List<Admissions.Account> accounts = providers.names().stream()
-                .map(name -> new Admissions.Account(
-                        name, providers.get(name).account(), providers.get(name).contract()))
-                .toList();
-        return new Admissions(
-                transactions, accounts, balances, properties.admissionTimeout(), detector::hasLastCheckSucceeded);
-    }
 
     @Bean
     RequestVerifier requestVerifier(RefundsProperties properties) {
@@ -104,9 +81,4 @@ public class ProcessingConfiguration {
         return key -> properties.desk().url() + "/refund?caller=" + key.caller() + "&key=" + key.operationKey();
     }
 
-    @Bean
-    OutflowCalls outflowCalls(
-            Transactions transactions, EvidenceInbox inbox, Providers providers, RefundsProperties properties) {
-        return new OutflowCalls(new OutflowLookups(transactions, properties.lease()), inbox, providers);
-    }
 }

@@ -1,4 +1,15 @@
 package dev.refundfence.app.startup;
+import dev.refundfence.engine.types.Policy;
+import dev.refundfence.engine.dispatch.PermitBalances;
+import java.util.Objects;
+import dev.refundfence.engine.Engine;
+import java.lang.reflect.Field;
+import org.springframework.util.function.SingletonSupplier;
+import org.springframework.util.ReflectionUtils;
+import org.springframework.core.env.Environment;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.BeanRegistry;
+import org.springframework.beans.factory.BeanRegistrar;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.app.dispatch.Dispatcher;
@@ -82,41 +93,73 @@ import org.springframework.core.task.VirtualThreadTaskExecutor;
 
 /** Creates the beans that access the database. The database server's settings are checked before any of them uses it. */
 @Configuration(proxyBeanMethods = false)
-@Import({
-    RefundQueries.class,
-    OutcomeFeed.class,
-    PaymentQueries.class,
-    AuditLog.class,
-    OperatorActions.class,
-    Payments.class,
-    Registrations.class,
-    RefundRequests.class,
-    RejectedRequests.class,
-    Withdrawals.class,
-    Batches.class,
-    BatchUploads.class,
-    BatchReports.class,
-    LineSearch.class,
-    BatchProviders.class,
-    DisputeInbox.class,
-    LowBalances.class,
-    EvidenceInbox.class,
-    WebhookInbox.class,
-    Reviews.class,
-    WorkList.class,
-    DataLossDetector.class,
-    EventOutbox.class,
-    UndeliveredEvents.class,
-    SeenNonces.class,
-    ProviderControls.class
-})
+@Import({StoreConfiguration.EngineServices.class, SeenNonces.class})
 public class StoreConfiguration {
 
     private static final Logger LOG = LoggerFactory.getLogger(StoreConfiguration.class);
 
+
+    /** Makes each service of the {@link Engine} a bean, so that a controller can ask for just the ones that it uses. */
+    public static final class EngineServices implements BeanRegistrar {
+
+        @Override
+        public void register(BeanRegistry registry, Environment environment) {
+            for (Field service : Engine.class.getFields()) {
+                register(registry, service, service.getType());
+            }
+        }
+
+        private static <T> void register(BeanRegistry registry, Field service, Class<T> type) {
+            registry.registerBean("engine." + service.getName(), type, bean -> bean.supplier(beans ->
+                    type.cast(Objects.requireNonNull(ReflectionUtils.getField(service, beans.bean(Engine.class))))));
+        }
+    }
+
+    /** The last three beans depend on the engine, so they are looked up on first use. */
     @Bean
-    PaymentPreviews paymentPreviews(Registrations registrations) {
-        return new PaymentPreviews(registrations, new VirtualThreadTaskExecutor("batch-read-"));
+    Engine engine(DataSource dataSource, Providers providers, PermitBalances balances, Consumer<MetricEvent> metrics, RefundsProperties properties,
+            ObjectProvider<Dispatcher> dispatcherBean, ObjectProvider<SingleSignOn> ssoBean, ObjectProvider<NamespaceGuard> guardBean) {
+var dispatcher = SingletonSupplier.<Dispatcher>of(dispatcherBean::getObject);
+var sso = SingletonSupplier.<SingleSignOn>of(ssoBean::getObject);
+var guard = SingletonSupplier.<NamespaceGuard>of(guardBean::getObject);
+        
+        return Engine.builder(dataSource, providers)
+                .policy(policy(properties))
+                .workerName(workerName())
+                .lease(properties.lease())
+                .admissionTimeout(properties.admissionTimeout())
+                .retention(properties.retention())
+                .searchableMetadata(properties.desk().searchMetadata())
+                .metrics(metrics)
+                .permitBalances(balances)
+                .operatorRoles(person -> rolesOf(person, properties, sso.obtain()))
+                .workflowStarter(refund -> dispatcher.obtain().startWorkflowAtOnce(refund))
+                .isTemporalReachable(() -> guard.obtain().isTemporalReachable())
+                .batchReads(new VirtualThreadTaskExecutor("batch-read-"))
+                .build();
+    }
+
+    private static Policy policy(RefundsProperties properties) {
+        Map<String, Map<String, Long>> dailyLimits = new HashMap<>();
+        properties.callers().forEach((caller, callerSettings) -> {
+            dailyLimits.put(caller, callerSettings.limits());
+            if (callerSettings.limits().isEmpty()) {
+                // Having no limit may be intended, but a misspelt or empty setting looks the same, so warn.
+                LOG.warn("caller {} has no daily limit; set refunds.callers.{}.limits.<CURRENCY>", caller, caller);
+            }
+        });
+        return new Policy(properties.duplicateThresholdPercent(), properties.approval().above(), dailyLimits, properties.alone().perPayment(), properties.alone().perDay());
+    }
+
+    private static Set<OperatorPermissions.Role> rolesOf(String person, RefundsProperties properties, SingleSignOn sso) {
+        return Stream.concat(
+                        properties.operators().stream()
+                                .filter(account -> account.personOrLoginName().equalsIgnoreCase(person))
+                                .flatMap(account -> account.roles().stream()),
+                        sso.authoritiesOf(person).stream())
+                .filter(Set.of("reviewer", "approver")::contains)
+                .map(role -> OperatorPermissions.Role.valueOf(role.toUpperCase(Locale.ROOT)))
+                .collect(Collectors.toSet());
     }
 
     @Bean(destroyMethod = "close")
@@ -124,10 +167,6 @@ public class StoreConfiguration {
         return DatabaseStartup.openPoolAndCheckOrMigrate(properties.db());
     }
 
-    @Bean
-    Transactions transactions(DataSource dataSource, Consumer<MetricEvent> listener, RefundsProperties properties) {
-        return new Transactions(dataSource, listener, properties.duplicateThresholdPercent());
-    }
 
     @Bean
     RequestPools requestPools(RefundsProperties properties, Transactions transactions) {
@@ -150,115 +189,24 @@ public class StoreConfiguration {
         return new Bulkhead(properties.db().requestTimeout());
     }
 
-    @Bean
-    DailyLimits dailyLimits(RefundsProperties properties) {
-        Map<String, Map<String, Long>> limits = new HashMap<>();
-        properties.callers().forEach((caller, callerSettings) -> {
-            limits.put(caller, callerSettings.limits());
-            if (callerSettings.limits().isEmpty()) {
-                // Having no limit may be intended, but a misspelt or empty setting looks the same, so warn.
-                LOG.warn("caller {} has no daily limit; set refunds.callers.{}.limits.<CURRENCY>", caller, caller);
-            }
-        });
-        return new DailyLimits(limits);
-    }
+
+
+
+
+
 
     @Bean
-    RefundIntake refundIntake(
-            Transactions transactions,
-            Providers providers,
-            DailyLimits limits,
-            Admissions admissions,
-            Dispatcher dispatcher,
-            RefundsProperties properties) {
-        return new RefundIntake(
-                transactions,
-                contractByProvider(providers),
-                limits,
-                properties.approval().above(),
-                singleOperatorLimits(properties),
-                new WorkflowStart.AtOnce(admissions, dispatcher::startWorkflowAtOnce));
-    }
-
-    @Bean
-    Claims claims(Transactions transactions, Providers providers, RefundsProperties properties) {
-        return new Claims(
-                transactions,
-                new Claims.Holder(workerName(), name -> providers.claimDuration(name, properties.lease())),
-                accountByProvider(providers));
-    }
-
-    @Bean
-    OpenRefunds openRefunds(Transactions transactions) {
-        return new OpenRefunds(transactions);
-    }
-
-    @Bean
-    FencedCalls fencedCalls(Transactions transactions, Providers providers) {
-        return new FencedCalls(
-                transactions,
-                contractByProvider(providers),
-                accountByProvider(providers),
-                FencedCalls.MAX_DELAY_AFTER_CLAIM);
-    }
-
-    @Bean
-    FencedWrites fencedWrites(Transactions transactions, Providers providers) {
-        return new FencedWrites(transactions, workerName(), contractByProvider(providers));
-    }
-
-    @Bean
-    SsoAccounts ssoAccounts(RefundsProperties properties, RequestPools pools) {
+    SsoAccounts ssoAccounts(RefundsProperties properties, RequestPools pools, Transactions transactions) {
         return new SsoAccounts(
-                new Transactions(pools.reads()),
-                new Transactions(pools.writes()),
+                transactions.on(pools.reads()), transactions.on(pools.writes()),
                 properties.sso().issuer());
     }
 
-    @Bean
-    OperatorPermissions operatorPermissions(RefundsProperties properties, SingleSignOn sso) {
-        Function<String, Set<OperatorPermissions.Role>> roles = person -> Stream.concat(
-                        properties.operators().stream()
-                                .filter(account -> account.personOrLoginName().equalsIgnoreCase(person))
-                                .flatMap(account -> account.roles().stream()),
-                        sso.authoritiesOf(person).stream())
-                .filter(Set.of("reviewer", "approver")::contains)
-                .map(role -> OperatorPermissions.Role.valueOf(role.toUpperCase(Locale.ROOT)))
-                .collect(Collectors.toSet());
-        return new OperatorPermissions(roles, singleOperatorLimits(properties));
-    }
 
-    private static SingleOperatorLimits singleOperatorLimits(RefundsProperties properties) {
-        return new SingleOperatorLimits(
-                properties.alone().perPayment(), properties.alone().perDay());
-    }
 
-    @Bean
-    Resolutions resolutions(
-            Transactions transactions,
-            Providers providers,
-            EvidenceInbox inbox,
-            OperatorPermissions staff,
-            DailyLimits limits) {
-        var reader = new PaymentReader(providers, inbox);
-        return new Resolutions(transactions, contractByProvider(providers), reader::readBeforePaying, staff, limits);
-    }
 
-    @Bean
-    RefundSearch refundSearch(Transactions transactions, RefundsProperties properties) {
-        return new RefundSearch(transactions, properties.desk().searchMetadata());
-    }
 
-    @Bean
-    PersonalDataEraser personalContent(Transactions transactions, RefundsProperties properties) {
-        return new PersonalDataEraser(transactions, properties.retention());
-    }
 
-    // The name "recovery" belongs to the health indicator.
-    @Bean
-    Recovery recoveryCommands(Transactions transactions, DataLossDetector detector, Providers providers) {
-        return new Recovery(transactions, detector, Set.copyOf(providers.names()));
-    }
 
     @Bean
     RecoveryMonitor recoveryMonitor(DataLossDetector detector, Recovery recovery) {
@@ -267,40 +215,14 @@ public class StoreConfiguration {
 
     /** Uses the pool for read requests, which has a connection to spare even while writes are blocked. */
     @Bean
-    AwaitedRefunds awaitedRefunds(RequestPools pools, DataLossDetector detector, NamespaceGuard guard) {
-        return new AwaitedRefunds(new Transactions(pools.reads()), () -> findOutage(detector, guard));
-    }
+    AwaitedRefunds awaitedRefunds(RequestPools pools, Engine engine) {
+return new AwaitedRefunds(engine.transactions.on(pools.reads()), engine::findOutage);
+}
 
-    @Bean
-    QueuePositions queuePositions(Transactions transactions, Providers providers) {
-        return new QueuePositions(transactions, contractByProvider(providers));
-    }
 
-    @Bean
-    Stalls stalls(Transactions transactions, Providers providers, DataLossDetector detector, NamespaceGuard guard) {
-        return new Stalls(transactions, accountByProvider(providers), () -> findOutage(detector, guard));
-    }
 
-    private static @Nullable StallCause findOutage(DataLossDetector detector, NamespaceGuard guard) {
-        if (!detector.hasLastCheckSucceeded()) {
-            return StallCause.DATABASE_UNREACHABLE;
-        }
-        return guard.isTemporalReachable() ? null : StallCause.TEMPORAL_UNREACHABLE;
-    }
 
-    private static Function<String, @Nullable ProviderContract> contractByProvider(Providers providers) {
-        return name -> {
-            ProviderGateway gateway = providers.find(name);
-            return gateway == null ? null : gateway.contract();
-        };
-    }
 
-    private static Function<String, @Nullable String> accountByProvider(Providers providers) {
-        return name -> {
-            ProviderGateway gateway = providers.find(name);
-            return gateway == null ? null : gateway.account();
-        };
-    }
 
     /** Process id and host, stored in {@code refund_attempts.worker}. For diagnosis only: no decision reads it. */
     private static String workerName() {

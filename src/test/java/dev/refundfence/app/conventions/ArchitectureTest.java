@@ -28,6 +28,9 @@ class ArchitectureTest {
     private static final String BASE = "dev.refundfence";
     private static final String ENGINE = BASE + ".engine";
 
+/** Stands for the package of {@code Engine} itself, which wires the features below it. */
+private static final String ROOT = "";
+
     /** The engine's features. Each may use only those before it (docs/explanation/architecture.md). */
     private static final List<String> FEATURES = List.of(
             "types",
@@ -44,8 +47,7 @@ class ArchitectureTest {
             "settlement",
             "recovery",
             "report",
-            "login",
-            "migration");
+            "login", ROOT, "migration");
 
     /** Public only so that the engine's other features can use them. */
     private static final List<String> ENGINE_INTERNALS = List.of(
@@ -72,9 +74,9 @@ class ArchitectureTest {
             "dispatch.WorkQueue");
 
     /** Books and fence are one layer: when a payment changes, it wakes its refunds. This is the only call from books to fence. */
-    private static final String WAKE_UPS = ENGINE + ".fence.WakeUps";
+    
 
-    private static final Pattern ENGINE_PACKAGE = Pattern.compile("dev\\.refundfence\\.engine\\.([a-z.]+)\\.[A-Z]");
+    private static final Pattern ENGINE_PACKAGE = Pattern.compile("dev\\.refundfence\\.engine\\.([a-z.]*)(?<=\\.)[A-Z]");
 
     /** A batch's tables, in jOOQ or in plain SQL, and the column by which it counts its refunds. */
     private static final Pattern BATCH_DATA =
@@ -179,9 +181,8 @@ class ArchitectureTest {
         Path engine = Folders.home().resolve("engine/src/main/java/" + ENGINE.replace('.', '/'));
         try (Stream<Path> files = Files.walk(engine)) {
             assertThat(files.filter(Files::isRegularFile)).isNotEmpty().allSatisfy(file -> {
-                String feature = engine.relativize(file).getName(0).toString();
-                String source =
-                        feature.equals("books") ? Files.readString(file).replace(WAKE_UPS, "") : Files.readString(file);
+                String feature = file.getParent().equals(engine) ? ROOT : engine.relativize(file).getName(0).toString();
+String source = Files.readString(file);
                 assertThat(ENGINE_PACKAGE
                                 .matcher(source)
                                 .results()
@@ -193,7 +194,7 @@ class ArchitectureTest {
         slices().matching(ENGINE + ".(**)")
                 .should()
                 .beFreeOfCycles()
-                .ignoreDependency(ENGINE + ".books.LockedPayment", WAKE_UPS)
+                
                 .check(CODE.that(JavaClass.Predicates.resideOutsideOfPackage(ENGINE + ".schema..")));
     }
 

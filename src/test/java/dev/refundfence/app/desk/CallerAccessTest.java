@@ -329,7 +329,7 @@ class CallerAccessTest {
                 case "rejected" -> {
                     var rejected = new RefundKey(StoreFixture.SHOP, new OperationKey("return-" + review));
                     var why = new IntakeResult.Rejected(RejectionCode.PAYMENT_UNKNOWN, "payment_id: register it first");
-                    new RejectedRequests(store.transactions).record(rejected, payment, 1_500L, "EUR", why);
+                    store.engine.rejectedRequests.record(rejected, payment, 1_500L, "EUR", why);
                     yield rejected.operationKey().value();
                 }
                 case "pausedAt" -> "2020-01-01T00:00:00Z";
@@ -342,7 +342,7 @@ class CallerAccessTest {
                     new BatchUploads.FileInfo(StoreFixture.SHOP, "ann", payment + ".csv", List.of("payment_id"), ",");
             BatchLine line =
                     new BatchLine.Invalid(2, List.of(payment), null, "key_invalid", "operation_key is missing");
-            long id = new BatchUploads(store.transactions)
+            long id = store.engine.batchUploads
                     .upload(file, List.of(line).iterator(), payment + "-" + state.length())
                     .batch()
                     .id();

@@ -1,4 +1,8 @@
 package dev.refundfence.app.desk;
+import dev.refundfence.engine.calls.ScriptedGateway;
+import dev.refundfence.engine.types.Policy;
+import dev.refundfence.engine.Engine;
+import dev.refundfence.app.startup.StoreConfiguration;
 
 import dev.refundfence.app.limits.Bulkhead;
 import dev.refundfence.app.limits.RequestPools;
@@ -64,8 +68,6 @@ public final class DeskFixture implements AutoCloseable {
 
     public static final String SECRET = "a-machine-made-secret-of-32-letters-or-more";
 
-    /** In cents. Only a batch's preview knows it, so no test's refunds count against it. */
-    public static final long DAILY_LIMIT = 2_000;
 
     private static DeskFixture shared;
 
@@ -89,11 +91,15 @@ public final class DeskFixture implements AutoCloseable {
         "dev.refundfence.app.batch",
         "dev.refundfence.app.settlement"
     })
-    @Import(DatabaseProblems.class)
+    @Import({StoreConfiguration.EngineServices.class, DatabaseProblems.class})
     static class TestApplication {}
 
     /** {@code more}: further settings, as arguments of the command line. Operators 0 to 2 are taken. */
     public DeskFixture(String... more) {
+this(StoreFixture.POLICY, more);
+}
+
+public DeskFixture(Policy policy, String... more) {
         // Lazy, so that only the pages under test need their beans.
         List<String> settings = new ArrayList<>(List.of(
                 "--spring.main.lazy-initialization=true",
@@ -111,62 +117,26 @@ public final class DeskFixture implements AutoCloseable {
             settings.add(operator + "roles=" + (name.equals("vera") ? "viewer" : "reviewer,approver"));
         }
         context = new SpringApplicationBuilder(TestApplication.class)
-                .initializers(empty -> register((GenericApplicationContext) empty))
+                .initializers(empty -> register((GenericApplicationContext) empty, policy))
                 .run(settings.toArray(String[]::new));
         address = "http://127.0.0.1:"
                 + ((WebServerApplicationContext) context).getWebServer().getPort();
     }
 
-    private void register(GenericApplicationContext beans) {
-        Transactions transactions = store.transactions;
-        RefundQueries refunds = new RefundQueries(transactions);
-        beans.registerBean(Transactions.class, () -> transactions);
-        beans.registerBean(Bulkhead.class, () -> new Bulkhead(Duration.ofSeconds(2)));
-        beans.registerBean(RefundQueries.class, () -> refunds);
-        beans.registerBean(Resolutions.class, () -> store.resolutions);
-        var providers = new Providers(Map.of());
-        beans.registerBean(Providers.class, () -> providers);
-        var registrations = new Registrations(store.transactions, providers);
-        beans.registerBean(
-                RefundRequests.class, () -> new RefundRequests(store.refundIntake, store.payments, registrations));
-        beans.registerBean(Batches.class, () -> new Batches(transactions, StoreFixture.STAFF));
-        beans.registerBean(Registrations.class, () -> registrations);
-        beans.registerBean(DailyLimits.class, () -> new DailyLimits(Map.of("shop", Map.of("EUR", DAILY_LIMIT))));
-        beans.registerBean(Withdrawals.class, () -> new Withdrawals(store.transactions));
-        beans.registerBean(Payments.class, () -> store.payments);
-        beans.registerBean(QueuePositions.class, () -> new QueuePositions(transactions, StoreFixture::contract));
-        beans.registerBean(
-                "stallMonitor",
-                StallMonitor.class,
-                () -> new StallMonitor(
-                        new Stalls(transactions, StoreFixture::account, () -> null), new SimpleMeterRegistry()));
-        beans.registerBean(SsoAccounts.class, () -> new SsoAccounts(transactions, transactions, ""));
-        beans.registerBean(
-                RequestPools.class,
-                () -> new RequestPools(transactions, StatementCounter.counting(store.login()), Duration.ofSeconds(6)));
-        beans.registerBean(PersonalDataEraser.class, () -> new PersonalDataEraser(transactions, Duration.ofDays(365)));
+private void register(GenericApplicationContext beans, Policy policy) {
+Providers providers = new ScriptedGateway().alone();
 
-        beans.registerBean(WorkflowClient.class, DeskFixture::unreachableTemporal);
-        Recovery recovery = store.recovery();
-        beans.registerBean(Recovery.class, () -> recovery);
-        beans.registerBean(
-                "recoveryMonitor", RecoveryMonitor.class, () -> new RecoveryMonitor(recovery.detector(), recovery));
-        beans.registerBean(RefundSearch.class, () -> new RefundSearch(transactions, List.of("email")));
-        List.of(
-                        Reviews.class,
-                        WorkList.class,
-                        BatchReports.class,
-                        LineSearch.class,
-                        RejectedRequests.class,
-                        AuditLog.class,
-                        PaymentQueries.class,
-                        LowBalances.class,
-                        OperatorActions.class,
-                        BatchUploads.class,
-                        UndeliveredEvents.class,
-                        ProviderControls.class)
-                .forEach(type -> beans.registerBean(type));
-    }
+Engine engine = StoreFixture.started(store.engine(providers, settings -> settings.policy(policy).retention(Duration.ofDays(365)).searchableMetadata(List.of("email"))));
+Transactions transactions = engine.transactions;
+beans.registerBean(Engine.class, () -> engine);
+beans.registerBean(Providers.class, () -> providers);
+beans.registerBean(Bulkhead.class, () -> new Bulkhead(Duration.ofSeconds(2)));
+beans.registerBean("stallMonitor", StallMonitor.class, () -> new StallMonitor(engine.stalls, new SimpleMeterRegistry()));
+beans.registerBean(SsoAccounts.class, () -> new SsoAccounts(transactions, transactions, ""));
+beans.registerBean(RequestPools.class, () -> new RequestPools(transactions, StatementCounter.counting(store.login()), Duration.ofSeconds(6)));
+beans.registerBean(WorkflowClient.class, DeskFixture::unreachableTemporal);
+beans.registerBean("recoveryMonitor", RecoveryMonitor.class, () -> new RecoveryMonitor(engine.dataLossDetector, engine.recovery));
+}
 
     private static WorkflowClient unreachableTemporal() {
         return WorkflowClient.newInstance(WorkflowServiceStubs.newServiceStubs(WorkflowServiceStubsOptions.newBuilder()
@@ -220,7 +190,7 @@ public final class DeskFixture implements AutoCloseable {
 
     /** The provider reports a dispute about €15.00 of the refund's payment. */
     public void dispute(long refund, Dispute.Status status) {
-        new EvidenceInbox(store.transactions)
+        store.engine.evidenceInbox
                 .store(
                         Reports.webhooks(StoreFixture.LEDGER, StoreFixture.ACCOUNT, true),
                         new Dispute(

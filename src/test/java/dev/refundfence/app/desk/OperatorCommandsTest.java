@@ -161,7 +161,7 @@ class OperatorCommandsTest {
                 "EUR");
         call("ann", "/refunds", refund);
         assertThat(desk.as("bob").open("/desk?cause=held_approval").text()).contains("€15.00", "Ledger · default");
-        return new WorkList(store.transactions)
+        return store.engine.workList
                 .find(RefundViewModels.parseKey("shop", payment))
                 .id();
     }

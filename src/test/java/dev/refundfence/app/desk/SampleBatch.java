@@ -31,7 +31,7 @@ public final class SampleBatch {
 
     public SampleBatch(StoreFixture store) {
         this.store = store;
-        this.batches = new Batches(store.transactions, StoreFixture.STAFF);
+        this.batches = store.engine.batches;
     }
 
     public SampleBatch line(String key, String payment, String orderNumber, String customer) {
@@ -44,7 +44,7 @@ public final class SampleBatch {
     public long check() {
         var file = new BatchUploads.FileInfo(
                 StoreFixture.SHOP, "ann", "concert.csv", List.of("payment_id", "order_number", "customer"), ",");
-        long id = new BatchUploads(store.transactions)
+        long id = store.engine.batchUploads
                 .upload(file, lines.iterator(), Sha256.hex(lines.toString()))
                 .batch()
                 .id();
@@ -71,15 +71,6 @@ public final class SampleBatch {
     }
 
     private BatchRunner runner() {
-        var none = new Providers(Map.of());
-        var providers = new BatchProviders(
-                new PaymentPreviews(new Registrations(store.transactions, none), Runnable::run),
-                none,
-                new ProviderControls(store.transactions));
-        return new BatchRunner(
-                store.transactions,
-                StoreFixture.intake(store.transactions, StoreFixture::contract),
-                providers,
-                Duration.ZERO);
+        return store.engineWith(settings -> settings.batchLease(Duration.ZERO)).batchRunner;
     }
 }

@@ -36,8 +36,8 @@ class WaitingRunsTest {
     private final List<Long> jobs = List.of(scene.accepted(), scene.accepted());
     private final WaitingRuns waitingRuns = new WaitingRuns(
             scene.openRefunds,
-            new RejectedRequests(scene.transactions),
-            new WorkflowCancels(new Withdrawals(scene.transactions)),
+            scene.engine.rejectedRequests,
+            new WorkflowCancels(scene.engine.withdrawals),
             temporal.client(),
             1);
 
@@ -55,7 +55,7 @@ class WaitingRunsTest {
     void terminated_workflow_is_replaced_only_if_refund_is_unfinished() {
         long open = jobs.getFirst();
         long cancelled = jobs.getLast();
-        new Withdrawals(scene.transactions).cancel(scene.key(cancelled));
+        scene.engine.withdrawals.cancel(scene.key(cancelled));
         jobs.forEach(this::startRunThatShowsAHold);
         jobs.forEach(job -> run(job).terminate("a mistake"));
         awaitListed("Terminated");

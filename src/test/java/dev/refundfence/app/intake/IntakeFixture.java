@@ -1,4 +1,6 @@
 package dev.refundfence.app.intake;
+import dev.refundfence.engine.types.Policy;
+import dev.refundfence.engine.Engine;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.app.batch.BatchApi;
@@ -55,7 +57,8 @@ final class IntakeFixture implements AutoCloseable {
     /** Every answer that was counted. */
     final Queue<IntakeResult> counted = new ConcurrentLinkedQueue<>();
 
-    private final Transactions transactions;
+    private final Providers providers = new Providers(Map.of("ledger", ledger()));
+final Engine engine;
     private volatile boolean losesDatabase;
 
     final JdbcClient sql;
@@ -95,7 +98,7 @@ final class IntakeFixture implements AutoCloseable {
                 List.of("%"));
         HikariDataSource background =
                 Databases.pool(new DatabaseLogin(access.url(), access.user(), access.password()), "orders", 2);
-        transactions = new Transactions(background, this::hear);
+        engine = StoreFixture.started(StoreFixture.builder(background, providers).metrics(this::hear).build());
         sql = JdbcClient.create(
                 new DriverManagerDataSource(access.url(), access.migrationUser(), access.migrationPassword()));
         context = new SpringApplicationBuilder(TestApplication.class)
@@ -107,22 +110,9 @@ final class IntakeFixture implements AutoCloseable {
     /** Replaces the application's beans that need Temporal, a provider, operators or a durable database. */
     private void registerBeans(GenericApplicationContext beans, HikariDataSource background) {
         beans.registerBean("dataSource", HikariDataSource.class, () -> background);
-        beans.registerBean("transactions", Transactions.class, () -> transactions);
+        beans.registerBean("engine", Engine.class, () -> engine);
         beans.registerBean("taskWatch", TaskWatch.class, () -> new TaskWatch(System::nanoTime));
-        beans.registerBean(
-                "awaitedRefunds",
-                AwaitedRefunds.class,
-                () -> new AwaitedRefunds(
-                        new Transactions(beans.getBean(RequestPools.class).reads()), () -> null));
-        beans.registerBean("providers", Providers.class, () -> new Providers(Map.of("ledger", ledger())));
-        beans.registerBean(
-                "refundIntake",
-                RefundIntake.class,
-                () -> StoreFixture.intake(transactions, name -> LedgerContract.DEFAULT));
-        beans.registerBean(
-                "operatorPermissions",
-                OperatorPermissions.class,
-                () -> StoreFixture.staff(Map.of(), StoreFixture.ALONE));
+        beans.registerBean("providers", Providers.class, () -> providers);
     }
 
     private void hear(MetricEvent news) {
@@ -130,7 +120,7 @@ final class IntakeFixture implements AutoCloseable {
             counted.add(asked.result());
             if (losesDatabase) {
                 // For the rest of this request.
-                transactions.beginRequest(new DriverManagerDataSource("jdbc:none"));
+                engine.transactions.beginRequest(new DriverManagerDataSource("jdbc:none"));
             }
         }
     }

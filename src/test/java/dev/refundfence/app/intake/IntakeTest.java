@@ -387,9 +387,7 @@ class IntakeTest {
     void refund_cannot_be_cancelled_once_worker_is_processing_it() {
         shop.pay(pay, 100);
         shop.refund(name, pay, 60);
-        Transactions transactions = fixture.bean("transactions", Transactions.class);
-        Duration lease = Duration.ofSeconds(20);
-        Fence fence = new Claims(transactions, new Claims.Holder("worker", any -> lease), provider -> "default")
+        Fence fence = fixture.engine.claims
                 .claim(
                         new RefundKey(new Caller(IntakeFixture.SHOP), new OperationKey(name)),
                         UUID.randomUUID(),
@@ -400,8 +398,7 @@ class IntakeTest {
         assertThat(held.raw().headers().firstValueAsLong("Retry-After").orElse(0))
                 .isPositive();
 
-        var calls = new FencedCalls(transactions, provider -> LedgerContract.DEFAULT, provider -> "default", lease);
-        StoreFixture.begin(calls, fence, NextAction.SEND);
+        StoreFixture.begin(fixture.engine.fencedCalls, fence, NextAction.SEND);
         assertThat(shop.post("/v1/refunds/" + name + "/cancel", null, "").brief())
                 .isEqualTo("409 already_sent");
     }

@@ -1,4 +1,6 @@
 package dev.refundfence.app.intake;
+import dev.refundfence.engine.types.Policy;
+import dev.refundfence.engine.Engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -137,7 +139,7 @@ class WaitingRequestsTest {
             }
         };
         return new WaitingRequests(
-                new AwaitedRefunds(new Transactions(broken), () -> null),
+                new AwaitedRefunds(Engine.transactions(broken, Policy.DEFAULT), () -> null),
                 LONG,
                 maxWaiters,
                 new TaskWatch(System::nanoTime));

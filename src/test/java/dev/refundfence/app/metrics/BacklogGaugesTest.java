@@ -29,7 +29,7 @@ class BacklogGaugesTest {
 
     private final RefundScene scene = new RefundScene();
     private final BacklogGauges gauges =
-            new BacklogGauges(new BacklogCounts(scene.transactions)::read, () -> false, scene.registry);
+            new BacklogGauges(scene.engine.backlogCounts::read, () -> false, scene.registry);
 
     /** {@code tags}: alternating names and values. */
     private double value(String name, String... tags) {
@@ -116,7 +116,7 @@ class BacklogGaugesTest {
                         .mapToDouble(gauge -> gauge.value())
                         .sum())
                 .as("as many as the desk lists")
-                .isEqualTo(new WorkList(scene.transactions)
+                .isEqualTo(scene.engine.workList
                         .awaitingDecision(null, null, null, 100)
                         .size());
     }
@@ -149,7 +149,7 @@ class BacklogGaugesTest {
     @Test
     void gauges_show_unmatched_webhooks_and_paused_providers() {
         scene.accepted();
-        new EvidenceInbox(scene.transactions)
+        scene.engine.evidenceInbox
                 .store(
                         LEDGER,
                         new ProviderEvent("e-1", ProviderEvent.RefundRef.NONE, send -> new Succeeded("pr-1"), HEARD));

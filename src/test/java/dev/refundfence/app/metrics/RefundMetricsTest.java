@@ -116,7 +116,7 @@ class RefundMetricsTest {
         scene.heard(fence, NextAction.SEND, new Succeeded("pr-1"));
         scene.heard(fence, NextAction.SEND, new Succeeded("pr-1"));
 
-        new EvidenceInbox(scene.transactions)
+        scene.engine.evidenceInbox
                 .store(
                         Reports.webhooks("ledger", "default", false),
                         new ProviderEvent("e-1", ProviderEvent.RefundRef.NONE, send -> new Succeeded("pr-2"), HEARD));

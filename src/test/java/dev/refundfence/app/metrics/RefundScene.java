@@ -1,4 +1,6 @@
 package dev.refundfence.app.metrics;
+import dev.refundfence.engine.calls.ScriptedGateway;
+import dev.refundfence.engine.Engine;
 
 import static dev.refundfence.engine.fence.Claims.RateLimiter.UNLIMITED;
 
@@ -59,7 +61,7 @@ public final class RefundScene {
 
     private static final AtomicInteger NUMBER = new AtomicInteger();
 
-    private static final Claims.Holder HOLDER = new Claims.Holder("worker-1", any -> Duration.ofSeconds(30));
+    
 
     private static final HikariDataSource POOL = Databases.pool(SharedTables.LOGIN, "metrics", 2);
 
@@ -68,23 +70,20 @@ public final class RefundScene {
     private final DelegatingDataSource database = new DelegatingDataSource(POOL);
     final SimpleMeterRegistry registry = new SimpleMeterRegistry();
     final JdbcClient sql = SharedTables.SQL;
-    public final Transactions transactions = new Transactions(database, new RefundMetrics(registry));
-    final FencedCalls calls = new FencedCalls(
-            transactions, provider -> LedgerContract.DEFAULT, provider -> "default", Duration.ofSeconds(30));
-    final ClosingSteps writes = new ClosingSteps(transactions, "worker-1", provider -> LedgerContract.DEFAULT);
-    public final PermitBalances balances = new PermitBalances();
-    public final Admissions admissions = new Admissions(
-            transactions,
-            List.of(new Admissions.Account("ledger", "default", LedgerContract.DEFAULT)),
-            balances,
-            Duration.ofHours(1),
-            () -> true);
-    public final Claims claims = new Claims(transactions, HOLDER, provider -> "default");
-    public final OpenRefunds openRefunds = new OpenRefunds(transactions);
+    public final ScriptedGateway provider = new ScriptedGateway(LedgerContract.DEFAULT);
+public final PermitBalances balances = new PermitBalances();
+public final Engine engine = StoreFixture.builder(database, provider).metrics(new RefundMetrics(registry)).permitBalances(balances).build();
+public final Transactions transactions = engine.transactions;
+final FencedCalls calls = engine.fencedCalls;
+final ClosingSteps writes = new ClosingSteps(engine.fencedWrites);
+public final Admissions admissions = engine.admissions;
+public final Claims claims = engine.claims;
+public final OpenRefunds openRefunds = engine.openRefunds;
 
     /** Begins with empty tables. */
     public RefundScene() {
         SharedTables.empty();
+StoreFixture.started(engine);
     }
 
     /** Returns the job id of a new refund of 1500 on a payment of 2000. */
@@ -95,13 +94,13 @@ public final class RefundScene {
     }
 
     void payment(String name) {
-        new PaymentIntake(transactions)
+        engine.paymentIntake
                 .register(new Payment(
                         SHOP, name, new Payment.ProviderRef("ledger", "default", "w/" + name), new Money(2000, "TWD")));
     }
 
     IntakeResult ask(String name, String payment, long minor) {
-        return StoreFixture.intake(transactions, provider -> LedgerContract.DEFAULT)
+        return engine.refundIntake
                 .accept(new ValidRefundRequest(
                         new RefundKey(SHOP, new OperationKey(name)),
                         payment,
@@ -120,16 +119,12 @@ public final class RefundScene {
 
     /** A dispatcher for these tables that is not started. It knows no provider, so it cannot look outflows up. */
     public Dispatcher dispatcher(WorkflowClient client) {
-        var outflows = new OutflowCalls(
-                new OutflowLookups(transactions, Duration.ofSeconds(30)),
-                new EvidenceInbox(transactions),
-                new Providers(Map.of()));
+        
         return new Dispatcher(
                 transactions,
                 admissions,
-                balances,
-                outflows,
-                new WorkflowCancels(new Withdrawals(transactions)),
+                balances, engine.outflowCalls,
+                new WorkflowCancels(engine.withdrawals),
                 client,
                 new TaskWatch(System::nanoTime));
     }
@@ -148,11 +143,11 @@ public final class RefundScene {
 
     /** A webhook that counts as proof reports this outcome for the refund. */
     void proven(Fence fence, ProviderOutcome outcome) {
-        String key = new RefundQueries(transactions)
+        String key = engine.refundQueries
                 .find(key(fence.jobId()))
                 .refund()
                 .providerKey();
-        new EvidenceInbox(transactions)
+        engine.evidenceInbox
                 .store(
                         Reports.webhooks("ledger", "default", true),
                         new ProviderEvent(

@@ -1,4 +1,6 @@
 package dev.refundfence.app.recovery;
+import dev.refundfence.engine.types.Policy;
+import dev.refundfence.engine.Engine;
 
 import static dev.refundfence.app.recovery.Installation.PARTIAL;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -232,7 +234,7 @@ class ClusterIT {
         var schema = installation.schema;
         var login = new DatabaseLogin(schema.url(), schema.user(), schema.password());
         try (var pool = Databases.pool(login, "checks", 3)) {
-            return new DatabaseChecks(new Transactions(pool), login).run().toString();
+            return new DatabaseChecks(Engine.transactions(pool, Policy.DEFAULT), login).run().toString();
         }
     }
 

@@ -1,4 +1,6 @@
 package dev.refundfence.app.recovery;
+import dev.refundfence.engine.types.Policy;
+import dev.refundfence.engine.Engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -86,7 +88,7 @@ class LostRefundIT {
         try (var pool = Databases.pool(owner, "loss", 1)) {
             // Unlike a restore, this would not abort a running check, which would then write the heartbeat again.
             synchronized (detector) {
-                new Transactions(pool).write(sql -> {
+                Engine.transactions(pool, Policy.DEFAULT).write(sql -> {
                     long job = sql.fetchSingle("SELECT id FROM refund_jobs WHERE operation_key = ?", key)
                             .get(0, Long.class);
                     TABLES_OF_A_REFUND.forEach(table -> sql.execute("DELETE FROM " + table + " WHERE job_id = ?", job));

@@ -424,15 +424,14 @@ class RefundsPropertiesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"3s, PT30S", "30s, PT98S"})
-    void worker_may_hold_a_refund_longer_if_the_provider_timeout_is_raised(String readTimeout, Duration lease) {
+    @CsvSource({"3s, PT12S", "30s, PT93S"})
+void provider_call_may_take_longer_if_the_read_timeout_is_raised(String readTimeout, Duration longestCall) {
         Map<String, String> slow = Map.of("refunds.providers.ledger.read-timeout", readTimeout);
 
         assertThat(faults(slow)).isEmpty();
         assertThat(new ProcessingConfiguration()
                         .providers(bind(slow), new PermitBalances(), new ProviderCallObserver(ObservationRegistry.NOOP))
-                        .claimDuration("ledger", bind(slow).lease()))
-                .isEqualTo(lease);
+                        .contract("ledger").longestCallTimeout()).isEqualTo(longestCall);
     }
 
     @Test

@@ -1,4 +1,6 @@
 package dev.refundfence.app.startup;
+import dev.refundfence.engine.types.Policy;
+import dev.refundfence.engine.Engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -142,7 +144,7 @@ class DatabaseStartupTest {
         // Closed first, or it might use up the next rejection while it fills.
         pool.close();
         RejectingOnce.REJECT_NEXT.set(true);
-        DatabaseStartup.openForRequests(db, new Transactions(pool)).close();
+        DatabaseStartup.openForRequests(db, Engine.transactions(pool, Policy.DEFAULT)).close();
 
         assertThat(RejectingOnce.REJECT_NEXT).isFalse();
     }

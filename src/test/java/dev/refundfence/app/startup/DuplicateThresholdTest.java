@@ -1,4 +1,11 @@
 package dev.refundfence.app.startup;
+import dev.refundfence.engine.calls.ScriptedGateway;
+import dev.refundfence.engine.dispatch.PermitBalances;
+import dev.refundfence.engine.Engine;
+import dev.refundfence.app.temporal.NamespaceGuard;
+import dev.refundfence.app.operator.SingleSignOn;
+import dev.refundfence.app.dispatch.Dispatcher;
+import org.springframework.beans.factory.support.StaticListableBeanFactory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -42,13 +49,15 @@ class DuplicateThresholdTest {
     private BeginCallResult beginSend(Map<String, String> settings) {
         RefundsProperties properties = new Binder(new MapConfigurationPropertySource(settings))
                 .bindOrCreate("refunds", RefundsProperties.class);
-        Transactions transactions = new StoreConfiguration().transactions(store.pool, event -> {}, properties);
+        var none = new StaticListableBeanFactory();
+Engine configured = new StoreConfiguration().engine(store.pool, new ScriptedGateway().alone(), new PermitBalances(), event -> {}, properties,
+none.getBeanProvider(Dispatcher.class), none.getBeanProvider(SingleSignOn.class), none.getBeanProvider(NamespaceGuard.class));
         String payment = store.payment(10_000, "EUR");
         store.refundIntake.accept(StoreFixture.request(payment, 100), new Requester.Operator("ann"));
         var accepted = (IntakeResult.Accepted) store.refundIntake.accept(StoreFixture.request(payment, 2_000));
         Fence fence = store.claimed(accepted.refund().jobId());
-        var calls =
-                new FencedCalls(transactions, StoreFixture::contract, StoreFixture::account, StoreFixture.BEGIN_WITHIN);
+        // The application would reject the call as stalled on a slow machine, so take only its policy.
+var calls = store.engine(configured.transactions.policy()).fencedCalls;
         return StoreFixture.begin(calls, fence, NextAction.SEND);
     }
 }

@@ -1,4 +1,7 @@
 package dev.refundfence.app.startup;
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.types.Policy;
+import dev.refundfence.engine.Engine;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -141,7 +144,7 @@ class RoutineOperationsIT {
     @Test
     void health_check_reports_when_provider_rejects_our_credentials() {
         try (var pool = Databases.pool(new DatabaseLogin(schema.url(), schema.user(), schema.password()), "test", 1)) {
-            var controls = new ProviderControls(new Transactions(pool));
+            var controls = StoreFixture.engineOn(pool).providerControls;
             controls.pauseAutomatically(StopReason.CREDENTIALS_REJECTED.word(), "ledger");
             awaitHealth("/providerCredentials", "DOWN", "resume ledger");
 

@@ -1,4 +1,6 @@
 package dev.refundfence.app.support;
+import dev.refundfence.engine.types.Policy;
+import dev.refundfence.engine.Engine;
 
 import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.engine.db.Transactions;
@@ -236,7 +238,7 @@ public final class Invariants {
     }
 
     private List<String> differences() {
-        return new ConsistencyCheck(new Transactions(refunds))
+        return new ConsistencyCheck(Engine.transactions(refunds, Policy.DEFAULT))
                 .findInconsistencies().stream().map(Object::toString).toList();
     }
 

@@ -1,4 +1,6 @@
 package dev.refundfence.app.support;
+import dev.refundfence.engine.types.Policy;
+import dev.refundfence.engine.Engine;
 
 import dev.refundfence.engine.db.DatabaseLogin;
 import dev.refundfence.engine.db.Databases;
@@ -41,7 +43,7 @@ public record PaymentRows(String caller, String paymentId, String providerPaymen
 
     private static Transactions connect(SchemaAccess schema) {
         var login = new DatabaseLogin(schema.url(), schema.migrationUser(), schema.migrationPassword());
-        return new Transactions(Databases.pool(login, "payment-rows", 2));
+        return Engine.transactions(Databases.pool(login, "payment-rows", 2), Policy.DEFAULT);
     }
 
     /** {@code refund_jobs} comes last, because the rows of other tables are found through it. A batch's rows belong to no payment. */

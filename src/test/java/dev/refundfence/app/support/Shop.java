@@ -1,4 +1,7 @@
 package dev.refundfence.app.support;
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.types.Policy;
+import dev.refundfence.engine.Engine;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.app.cli.SigningInterceptor;
@@ -100,7 +103,7 @@ public final class Shop implements AutoCloseable {
 
     /** Registers a payment that was captured elsewhere. */
     public void register(String payment, Payment.ProviderRef where, Money captured) {
-        new PaymentIntake(new Transactions(pool)).register(new Payment(new Caller(caller), payment, where, captured));
+        StoreFixture.engineOn(pool).paymentIntake.register(new Payment(new Caller(caller), payment, where, captured));
     }
 
     /** Captures a payment without registering it. Its id at the ledger is {@code wallet-<payment>/<payment>}. */
@@ -228,7 +231,7 @@ public final class Shop implements AutoCloseable {
 
     /** The inconsistencies in our records. */
     public List<Inconsistency> differences() {
-        return new ConsistencyCheck(new Transactions(pool)).findInconsistencies();
+        return new ConsistencyCheck(Engine.transactions(pool, Policy.DEFAULT)).findInconsistencies();
     }
 
     /** The refund's observations in the order of storing, each as {@code event succeeded}. */

@@ -129,7 +129,7 @@ class StartupChecksTest {
                             DatabaseId.read(store.transactions),
                             DatabaseId.read(staging.transactions),
                             "TEMPORAL_NAMESPACE");
-            assertThat(staging.recovery().status().isOn()).isFalse();
+            assertThat(staging.engine.recovery.status().isOn()).isFalse();
         }
     }
 
@@ -188,7 +188,7 @@ class StartupChecksTest {
         assertThat(status.cause()).isEqualTo(RecoveryCause.RESULT_MISSING);
         assertThat(status.detail()).contains(key);
 
-        store.recovery().endWithDataLoss(new AuditInfo("ann", "restored"));
+        store.engine.recovery.endWithDataLoss(new AuditInfo("ann", "restored"));
         assertThat(startUp(store).isOn()).isFalse();
 
         completeRefund("lost-later", "cancelled");
@@ -261,7 +261,7 @@ class StartupChecksTest {
     }
 
     private Recovery.Status startUp(StoreFixture database) throws InterruptedException {
-        Recovery recovery = database.recovery();
+        Recovery recovery = database.engine.recovery;
         var monitor = new RecoveryMonitor(recovery.detector(), recovery);
         new StartupChecks(guard(database), new CompletedRefunds(client), recovery.detector(), monitor).run();
         return monitor.lastStatus();

@@ -1,4 +1,5 @@
 package dev.refundfence.app.temporal;
+import dev.refundfence.engine.Engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -50,14 +51,8 @@ class WorkersTest {
     private static RealTemporal temporal;
 
     private final RefundScene scene = new RefundScene();
-    private final Transactions transactions = scene.transactions;
-    private final ScriptedGateway provider = new ScriptedGateway();
-    private final ProviderCall calls = new ProviderCall(
-            new FencedCalls(transactions, any -> provider.contract(), any -> provider.account(), Duration.ofMinutes(1)),
-            provider.alone(),
-            new ProviderControls(transactions),
-            new EvidenceInbox(transactions),
-            System::nanoTime);
+    private final Engine engine = scene.engine;
+private final ScriptedGateway provider = scene.provider;
 
     @AutoClose("shutdownNow")
     private final WorkerFactory stopping = newWorkerFactory();
@@ -77,7 +72,7 @@ class WorkersTest {
             return provider.carryOut(send);
         });
         RefundKey key = scene.key(scene.accepted());
-        var workers = new Workers(stopping, scene.dispatcher(temporal.client()), calls);
+        var workers = new Workers(stopping, scene.dispatcher(temporal.client()), engine.providerCall);
         workers.start();
         Waits.await().until(() -> !provider.requests().isEmpty());
 
@@ -113,18 +108,15 @@ class WorkersTest {
     }
 
     private RefundActivitiesImpl activities() {
-        var requests = new RefundRequests(
-                StoreFixture.intake(transactions, any -> provider.contract()),
-                new Payments(transactions),
-                new Registrations(transactions, provider.alone()));
+        
         return new RefundActivitiesImpl(
                 new WorkflowRequests(
-                        new RequestVerifier(Map.of(), false), requests, new RejectedRequests(transactions)),
-                new WorkflowCancels(new Withdrawals(transactions)),
+                        new RequestVerifier(Map.of(), false), engine.refundRequests, engine.rejectedRequests),
+                new WorkflowCancels(engine.withdrawals),
                 scene.claims,
                 scene.admissions,
                 scene.balances,
-                new WorkerSteps(calls, new FencedWrites(transactions, "worker-1", any -> provider.contract())),
+                engine.workerSteps,
                 refund -> "/desk");
     }
 }

@@ -1,4 +1,7 @@
 package dev.refundfence.app.webhook;
+import dev.refundfence.engine.calls.ScriptedGateway;
+import dev.refundfence.engine.types.Policy;
+import dev.refundfence.engine.Engine;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.app.startup.SharedTables;
@@ -29,36 +32,38 @@ final class OutboxScene implements AutoCloseable {
     private static final Caller SHOP = new Caller("shop");
 
     private final HikariDataSource pool;
-    final Transactions transactions;
+    final Engine engine;
+final Transactions transactions;
     final JdbcClient sql = SharedTables.SQL;
 
     OutboxScene() {
         SharedTables.empty();
         pool = Databases.pool(SharedTables.LOGIN, "outbox", 20);
-        transactions = new Transactions(pool);
+        engine = StoreFixture.builder(pool, new ScriptedGateway(LedgerContract.DEFAULT)).build();
+transactions = engine.transactions;
     }
 
     /** The relay of one more instance. */
     Relay relay(Receiver receiver, WebhookSender courier) {
-        return new Relay("refunds", receiver.webhook(), new OutboxSource(new EventOutbox(transactions), SHOP), courier);
+        return new Relay("refunds", receiver.webhook(), new OutboxSource(engine.eventOutbox, SHOP), courier);
     }
 
     /** A refund with a reason and labels that was accepted and then cancelled: two events. */
     void acceptedAndCancelled(String key) {
-        new PaymentIntake(transactions)
+        engine.paymentIntake
                 .register(new Payment(
                         SHOP,
                         "pay-" + key,
                         new Payment.ProviderRef("ledger", "default", "w/" + key),
                         new Money(1500, "TWD")));
         RefundKey refund = new RefundKey(SHOP, new OperationKey(key));
-        StoreFixture.intake(transactions, provider -> LedgerContract.DEFAULT)
+        engine.refundIntake
                 .accept(new ValidRefundRequest(
                         refund,
                         "pay-" + key,
                         new Money(1500, "TWD"),
                         new ValidRefundRequest.Extras("Ann Lee wants it", Map.of("mail", "ann@example.org"), false)));
-        new Cancellations(transactions).cancel(refund);
+        engine.cancellations.cancel(refund);
     }
 
     /** Adds one event to each of that many refunds, with the data {@code {"job":7,"number":1}}. */

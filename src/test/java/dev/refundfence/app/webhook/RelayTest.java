@@ -92,7 +92,7 @@ class RelayTest {
         receiver.behaviour = Receiver.status(204);
         while (relay.deliverPage()) {}
         assertThat(scene.standings()).containsExactly("refund.accepted dead 2", "refund.cancelled delivered 1");
-        UndeliveredEvents undelivered = new UndeliveredEvents(scene.transactions);
+        UndeliveredEvents undelivered = scene.engine.undeliveredEvents;
         List<String> dead = undelivered.undeliverable(null, 10).stream()
                 .map(UndeliveredEvent::eventId)
                 .toList();

@@ -1,4 +1,7 @@
 package dev.refundfence.demo;
+import dev.refundfence.engine.calls.Providers;
+import dev.refundfence.engine.Engine;
+import javax.sql.DataSource;
 
 import static dev.refundfence.engine.fence.Claims.RateLimiter.UNLIMITED;
 
@@ -74,28 +77,20 @@ record LateWorkerDemo(Stack stack, DemoLedger ledger, ApplicationTables tables, 
                 var owner = new SingleConnectionDataSource(
                         schema.url(), schema.migrationUser(), schema.migrationPassword(), true)) {
             return playStallingWorker(
-                    new Transactions(pool),
+                    pool,
                     new JdbcTemplate(owner),
                     new RefundKey(new Caller(stack.caller().caller()), new OperationKey(PAYMENT_ID)));
         }
     }
 
-    private boolean playStallingWorker(Transactions database, JdbcTemplate owner, RefundKey key) {
+    private boolean playStallingWorker(DataSource database, JdbcTemplate owner, RefundKey key) {
         ProviderGateway provider = openLedgerGateway();
-        var calls = new FencedCalls(database, any -> provider.contract(), any -> provider.account(), LEASE);
+        Engine workerA = Engine.builder(database, new Providers(Map.of(PAYMENT.provider(), provider))).workerName("A").lease(LEASE).maxDelayAfterClaim(LEASE).build();
+FencedCalls calls = workerA.fencedCalls;
         // B's dispatcher reads this table before it hands out any refund. So B waits until A has claimed and sent.
         owner.execute("LOCK TABLES provider_rate_limits WRITE");
-        var noLimits = new DailyLimits(Map.of());
-        var intake = new RefundIntake(
-                database,
-                any -> provider.contract(),
-                noLimits,
-                Map.of(),
-                SingleOperatorLimits.NONE,
-                new WorkflowStart.Queued());
-        intake.accept(new ValidRefundRequest(key, PAYMENT_ID, AMOUNT, ValidRefundRequest.Extras.NONE));
-        var claims = new Claims(database, new Claims.Holder("A", any -> LEASE), any -> provider.account());
-        ClaimResult claim = claims.claim(key, UUID.randomUUID(), UNLIMITED);
+        workerA.refundIntake.accept(new ValidRefundRequest(key, PAYMENT_ID, AMOUNT, ValidRefundRequest.Extras.NONE));
+        ClaimResult claim = workerA.claims.claim(key, UUID.randomUUID(), UNLIMITED);
         Fence fence = Objects.requireNonNull(claim.fence());
         FencedCalls.PreparedRead prepared = Objects.requireNonNull(calls.prepareRead(fence));
         PaymentRead read = provider.readPayment(prepared.query(), List::of).read();
@@ -110,7 +105,7 @@ record LateWorkerDemo(Stack stack, DemoLedger ledger, ApplicationTables tables, 
                 AMOUNT, fence.attempt());
         out.printf(
                 "  Worker A stalls before it records the response. Its claim expires after %s seconds...%n",
-                "" + LEASE.toSeconds());
+                "" + Objects.requireNonNull(Objects.requireNonNull(claim.refund()).dueIn()).toSeconds());
 
         long deadline = System.nanoTime() + TIME_LIMIT.toNanos();
         while (!tables.refundState(PAYMENT_ID).equals("succeeded") && System.nanoTime() < deadline) {
@@ -125,7 +120,7 @@ record LateWorkerDemo(Stack stack, DemoLedger ledger, ApplicationTables tables, 
         boolean kept = stored == FencedCalls.StoreOutcome.LATE;
         out.printf("  Worker A wakes up and stores its response: %s.%n", kept ? "kept as evidence" : stored);
         WriteResult written =
-                new FencedWrites(database, "A", any -> provider.contract()).write(fence, Verdict.RESCHEDULE);
+                workerA.fencedWrites.write(fence, Verdict.RESCHEDULE);
         boolean rejected = written.result() == WriteResult.Status.SUPERSEDED;
         out.printf(
                 "  Worker A writes its result as attempt %s: %s.%n",

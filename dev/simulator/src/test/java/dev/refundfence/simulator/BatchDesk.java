@@ -33,9 +33,9 @@ final class BatchDesk {
 
     BatchDesk(Product product) {
         this.product = product;
-        batches = new Batches(product.transactions, Desk.STAFF);
-        reports = new BatchReports(product.transactions, Product.LIMITS);
-        withdrawals = new Withdrawals(product.transactions);
+        batches = product.engine.batches;
+        reports = product.engine.batchReports;
+        withdrawals = product.engine.withdrawals;
     }
 
     /** {@code cents} is null for all that is left. */
@@ -68,7 +68,7 @@ final class BatchDesk {
         product.tick();
         var file = new BatchUploads.FileInfo(
                 Product.SHOP, byOperator ? Desk.FIRST : null, "refunds.csv", List.of("operation_key"), ",");
-        return new BatchUploads(product.transactions)
+        return product.engine.batchUploads
                 .upload(file, lines.iterator(), Sha256.hex("file " + ++uploads))
                 .batch()
                 .id();
@@ -79,19 +79,19 @@ final class BatchDesk {
         product.tick();
         boolean hasMoved = true;
         while (hasMoved) {
-            hasMoved = product.batchRunner.checkUploadedBatches();
+            hasMoved = product.registering(product.engine.batchRunner::checkUploadedBatches);
         }
     }
 
     /** One step of the runner. Returns whether it has done anything. */
     boolean step() {
         product.tick();
-        return product.batchRunner.advanceStartedBatches();
+        return product.registering(product.engine.batchRunner::advanceStartedBatches);
     }
 
     void countUnpaidLines() {
         product.tick();
-        product.batchRunner.countUnpaidLines();
+        product.engine.batchRunner.countUnpaidLines();
     }
 
     Batch find(long id) {

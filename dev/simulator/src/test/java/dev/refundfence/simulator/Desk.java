@@ -1,4 +1,6 @@
 package dev.refundfence.simulator;
+import java.util.function.Function;
+import dev.refundfence.engine.Engine;
 
 import static dev.refundfence.simulator.Product.PROVIDER;
 
@@ -50,9 +52,7 @@ final class Desk {
     static final String FIRST = "ann";
     static final String SECOND = "bob";
 
-    static final OperatorPermissions STAFF = StoreFixture.staff(
-            Map.of(FIRST, Set.of(OperatorPermissions.Role.REVIEWER), SECOND, Set.of(OperatorPermissions.Role.APPROVER)),
-            new SingleOperatorLimits(Map.of(Product.CURRENCY, Truth.ALONE_LIMIT), Product.THRESHOLDS));
+    static final Function<String, Set<OperatorPermissions.Role>> STAFF = StoreFixture.staff(Map.of(FIRST, Set.of(OperatorPermissions.Role.REVIEWER), SECOND, Set.of(OperatorPermissions.Role.APPROVER)));
 
     /** What the reason of a case tells the person who reads it. */
     enum Topic {
@@ -193,7 +193,7 @@ final class Desk {
     record Line(Entry entry, String id, long cents, int payment, String providerKey) {}
 
     private final Product product;
-    private final Transactions transactions;
+    private final Engine engine;
     private final Resolutions resolutions;
 
     private final Map<Subject, Page> pages = new HashMap<>();
@@ -204,16 +204,16 @@ final class Desk {
 
     Desk(Product product) {
         this.product = product;
-        transactions = product.transactions;
+        engine = product.engine;
 
         resolutions =
-                new Resolutions(transactions, any -> product.gateway.contract(), product::read, STAFF, Product.LIMITS);
+                engine.resolutions;
     }
 
     /** The list as people see it. It is slow to read, so it is kept until anything else uses the database. */
     List<Case> inbox() {
         if (inboxAsOf != product.stage.transactions()) {
-            inbox = new WorkList(transactions)
+            inbox = engine.workList
                     .page(null, WorkList.SortOrder.AGE, 0, 100).stream()
                             .map(item -> new Case(
                                     Product.payment(item.paymentId()),
@@ -347,7 +347,7 @@ final class Desk {
 
     boolean approve(long proposal) {
         product.tick();
-        String effect = new Reviews(transactions)
+        String effect = engine.reviews
                 .proposals(List.of(proposal))
                 .getFirst()
                 .effect();
@@ -363,7 +363,7 @@ final class Desk {
     /** Approves or rejects a refund that is held for that. Returns whether it was. */
     boolean answerRequest(Request request, boolean approve) {
         product.tick();
-        RefundDetails details = new RefundQueries(transactions).details(Product.key(request));
+        RefundDetails details = engine.refundQueries.details(Product.key(request));
         if (details == null || !HoldReason.APPROVAL.word().equals(details.hold())) {
             return false;
         }
@@ -377,7 +377,7 @@ final class Desk {
     /** Returns whether the refund is cancelled. */
     boolean cancel(Request request) {
         product.tick();
-        return new Withdrawals(transactions).cancelAsOperator(Product.key(request), FIRST)
+        return engine.withdrawals.cancelAsOperator(Product.key(request), FIRST)
                 instanceof CancellationResult.Cancelled;
     }
 
@@ -388,7 +388,7 @@ final class Desk {
 
     void setPause(boolean paused, String reason) {
         product.tick();
-        var controls = new ProviderControls(transactions);
+        var controls = engine.providerControls;
         var change =
                 new ProviderControl.Change(paused, null, controls.get(PROVIDER).changedAt());
         controls.change(PROVIDER, change, new ProviderControl.AuditInfo(FIRST, reason));
@@ -406,7 +406,7 @@ final class Desk {
             };
             lines.add(line(lines.size() + 1, line, status));
         }
-        SettlementFiles files = new SettlementFiles(transactions);
+        SettlementFiles files = engine.settlementFiles;
         String hash = Sha256.hex("file " + ++commands);
         SettlementFile stored = files.beginUpload(
                 new SettlementFile.Content(

@@ -1,4 +1,8 @@
 package dev.refundfence.simulator;
+import java.util.function.Supplier;
+import dev.refundfence.engine.books.rules.Backoff;
+import dev.refundfence.engine.types.Policy;
+import dev.refundfence.engine.Engine;
 
 import static dev.refundfence.engine.fence.Claims.RateLimiter.UNLIMITED;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -101,13 +105,11 @@ class Product {
     static final Caller SHOP = new Caller("shop");
 
     // Every currency has the same limits in minor units.
-    static final Map<String, Long> THRESHOLDS = inEachCurrency(Truth.THRESHOLD);
-    static final DailyLimits LIMITS = new DailyLimits(Map.of(SHOP.value(), inEachCurrency(Truth.DAILY_LIMIT)));
+    private static final Policy POLICY = Policy.DEFAULT.withApprovalAbove(inEachCurrency(Truth.THRESHOLD)).withDailyLimits(Map.of(SHOP.value(), inEachCurrency(Truth.DAILY_LIMIT))).withAloneLimits(Map.of(CURRENCY, Truth.ALONE_LIMIT), inEachCurrency(Truth.THRESHOLD));
 
     private static final Caller STRANGER = new Caller("stranger");
     private static final String PAYMENT = "payment-";
     private static final Duration LEASE = Duration.ofSeconds(60);
-    private static final Duration BEGIN_WITHIN = Duration.ofSeconds(5);
 
     private static final String EVENTS = "SELECT id, type, payload FROM outbox_events WHERE id > ? ORDER BY id";
 
@@ -239,21 +241,17 @@ class Product {
     final Truth truth;
     final Scenario scenario;
     final Api api;
-    final Transactions transactions;
+    final Engine engine;
     final ProviderGateway gateway;
-    final BatchRunner batchRunner;
+    
 
     /** The newest first. */
     final List<Claim> grantedClaims = new ArrayList<>();
 
     private final Stage.Adapter adapter;
-    private final RefundRequests requests;
-    private final Payments payments;
-    private final Claims claims;
-    private final WorkerSteps steps;
-    private final OutflowCalls outside;
-    private final PaymentReader reader;
-    private final Recovery recovery;
+    
+/** Whether the provider is being asked about a payment that is registered or previewed. */
+private boolean isRegistering;
 
     /** By key, what a workflow does next if its worker does not respond. */
     private final Map<String, ClosingStep> afterTimeout = new HashMap<>();
@@ -271,47 +269,33 @@ class Product {
         this.scenario = scenario;
         api = scenario.brand().api;
         adapter = stage.adapter(scenario);
-        ProviderContract contract = scenario.contract();
-        DataSource database = stage.emptyDatabase(() -> truth.now);
-        transactions = new Transactions(database);
-        gateway = overNetwork(adapter.gateway(), contract, wire);
-        Providers providers = new Providers(Map.of(PROVIDER, gateway));
-        payments = new Payments(transactions);
-        // The read quota waits by the real clock.
-        ProviderContract unlimited = contract.with(new ProviderContract.HttpLimits(LEASE, LEASE, 1e6));
-        RefundIntake intake = StoreFixture.intake(transactions, any -> contract, LIMITS, THRESHOLDS);
-        Registrations registrations = new Registrations(
-                transactions, new Providers(Map.of(PROVIDER, overNetwork(adapter.gateway(), unlimited, null))));
-        requests = new RefundRequests(intake, payments, registrations);
-        // The simulated providers show no merchant's balance, so the preview gets no provider to ask for one.
-        batchRunner = new BatchRunner(
-                transactions,
-                intake,
-                new BatchProviders(
-                        new PaymentPreviews(registrations, Runnable::run),
-                        new Providers(Map.of()),
-                        new ProviderControls(transactions)),
-                Duration.ZERO);
-        var inbox = new EvidenceInbox(transactions);
-        reader = new PaymentReader(providers, inbox);
-        Duration lease = providers.claimDuration(PROVIDER, LEASE);
-        claims = new Claims(transactions, new Claims.Holder("worker", any -> lease), any -> account());
-        FencedCalls calls = new FencedCalls(transactions, any -> contract, any -> account(), BEGIN_WITHIN);
-        var call = new ProviderCall(calls, providers, new ProviderControls(transactions), inbox, () -> 0);
-        steps = new WorkerSteps(call, new FencedWrites(transactions, "worker", any -> contract));
-        outside = new OutflowCalls(new OutflowLookups(transactions, lease), inbox, providers);
-        recovery = new Recovery(transactions, new DataLossDetector(transactions), Set.of(PROVIDER));
-    }
+        ProviderContract.HttpLimits limits = scenario.contract().httpLimits();
+// No rate limit, because the read quota waits by the real clock.
+ProviderContract contract = scenario.contract().with(new ProviderContract.HttpLimits(limits.connectTimeout(), limits.readTimeout(), 1e6));
+gateway = overNetwork(adapter.gateway(), contract, wire);
+engine = Engine.builder(stage.emptyDatabase(() -> truth.now), new Providers(Map.of(PROVIDER, gateway)))
+.policy(POLICY).operatorRoles(Desk.STAFF).lease(Backoff.longer(LEASE, contract.longestCallTimeout().plus(FencedCalls.MAX_DELAY_AFTER_CLAIM))).batchLease(Duration.ZERO).nanoClock(() -> 0).build();
+}
+
+/** Runs a step that may register payments. Its reads bypass the {@link Wire}, because the product may not keep what they show. */
+final <T> T registering(Supplier<T> step) {
+isRegistering = true;
+try { return step.get(); } finally { isRegistering = false; }
+}
 
     // A proxy, so that a new kind of call crosses the same network. The rules see the contract's own timeouts.
-    // A registration has no wire, because the product keeps what it reads only if it accepts the registration.
+    
     private ProviderGateway overNetwork(ProviderGateway real, ProviderContract contract, Wire wire) {
         return (ProviderGateway) Proxy.newProxyInstance(
                 Product.class.getClassLoader(), new Class<?>[] {ProviderGateway.class}, (proxy, method, arguments) -> {
                     if (method.getName().equals("contract")) {
                         return contract;
                     }
-                    if (method.getName().equals("send")) {
+                    // The simulated providers show no merchant's balance.
+if (method.getName().equals("balance")) {
+return null;
+}
+if (method.getName().equals("send")) {
                         SendRequest send = (SendRequest) arguments[0];
                         wire.sendLeaves(send.key().operationKey().value(), send.providerPaymentId());
                     }
@@ -321,7 +305,7 @@ class Product {
                     } catch (InvocationTargetException thrown) {
                         throw thrown.getCause();
                     }
-                    if (wire != null && result instanceof ProviderGateway.PaymentResult) {
+                    if (!isRegistering && result instanceof ProviderGateway.PaymentResult) {
                         tick();
                         wire.readReturns();
                     }
@@ -348,13 +332,13 @@ class Product {
     String register(Asker asker, Registration registration) {
         tick();
         boolean inKronur = truth.currencyMisstated && asker != Asker.STRANGER;
-        return rejection(requests.registrations().register(request(asker, registration, inKronur)));
+        return rejection(registering(() -> engine.registrations.register(request(asker, registration, inKronur))));
     }
 
     /** As {@link #register}, for the shop. */
     String correct(Registration right) {
         tick();
-        return rejection(requests.registrations().correct(request(Asker.SHOP, right, false)));
+        return rejection(registering(() -> engine.registrations.correct(request(Asker.SHOP, right, false))));
     }
 
     private static String rejection(RegistrationResult answer) {
@@ -376,7 +360,7 @@ class Product {
 
     /** Empty if the shop has not registered the payment. */
     Optional<Long> refundable(int payment) {
-        return payments.find(SHOP, paymentId(payment)).map(Payments.StoredPayment::refundableMinor);
+        return engine.payments.find(SHOP, paymentId(payment)).map(Payments.StoredPayment::refundableMinor);
     }
 
     /** {@code operator} is null if the caller asks, and {@code carried} if the request does not carry its payment. */
@@ -391,7 +375,8 @@ class Product {
                 payment,
                 request.isForAll,
                 seenBalance(request));
-        return switch (requests.accept(asked, operator == null ? Requester.SHOP : new Requester.Operator(operator))) {
+        Requester requester = operator == null ? Requester.SHOP : new Requester.Operator(operator);
+return switch (registering(() -> engine.refundRequests.accept(asked, requester))) {
             case IntakeResult.Rejected rejected ->
                 switch (rejected.code()) {
                     case DAILY_LIMIT_EXCEEDED -> Acceptance.OVER_DAILY_LIMIT;
@@ -415,19 +400,16 @@ class Product {
         return stage.observe(query, row -> row.getLong(1)).getFirst();
     }
 
-    PaymentRead read(PaymentQuery query) {
-        return reader.readBeforePaying(query);
-    }
 
     Cancellation cancel(Request request) {
         tick();
-        return cancellation(new Withdrawals(transactions).cancel(key(request)));
+        return cancellation(engine.withdrawals.cancel(key(request)));
     }
 
     /** The workflow's step {@code cancel}. A claim must follow, because nothing else tells the workflow that its refund has closed. */
     Cancellation cancelFromWorkflow(Request request) {
         tick();
-        return cancellation(new Withdrawals(transactions).cancelFromWorkflow(key(request)));
+        return cancellation(engine.withdrawals.cancelFromWorkflow(key(request)));
     }
 
     private static Cancellation cancellation(CancellationResult answer) {
@@ -442,7 +424,7 @@ class Product {
     /** The shop sets or clears its mark. */
     void markDisputed(int payment, boolean disputed) {
         tick();
-        new DisputeInbox(transactions).setDisputed(SHOP, paymentId(payment), disputed);
+        engine.disputeInbox.setDisputed(SHOP, paymentId(payment), disputed);
     }
 
     /** The events since the last call that end a refund, in the order of their delivery. */
@@ -490,7 +472,7 @@ class Product {
     }
 
     Books books(int payment) {
-        return payments.find(SHOP, paymentId(payment))
+        return engine.payments.find(SHOP, paymentId(payment))
                 .map(stored -> new Books(stored.refundedMinor() + stored.externalMinor(), stored.reservedMinor()))
                 .orElse(new Books(0, 0));
     }
@@ -504,7 +486,7 @@ class Product {
             throw new IllegalStateException(unverifiable.why());
         }
         var source = Origin.ofWebhooks(PROVIDER, account(), gateway.contract());
-        new WebhookInbox(transactions).store(new WebhookInbox.ParsedWebhook(source, read), List.of());
+        engine.webhookInbox.store(new WebhookInbox.ParsedWebhook(source, read), List.of());
     }
 
     /** What the background work has planned, in one statement, because the simulator asks after every step. */
@@ -587,7 +569,7 @@ class Product {
      */
     boolean work(Request request, boolean cancelIsPending, Consumer<String> reached) {
         tick();
-        ClaimResult answer = claims.claim(key(request), UUID.randomUUID(), UNLIMITED);
+        ClaimResult answer = engine.claims.claim(key(request), UUID.randomUUID(), UNLIMITED);
         workflowSees(answer.refund());
         if (answer.fence() == null) {
             return false;
@@ -619,13 +601,13 @@ class Product {
     }
 
     Verdict call(ClaimResult claim) {
-        return steps.call(claim.fence(), claim.refund().nextAction()).verdict();
+        return engine.workerSteps.call(claim.fence(), claim.refund().nextAction()).verdict();
     }
 
     private void write(ClosingStep step) {
         WriteResult answer = ClosingSteps.follow(
                 step.verdict(),
-                verdict -> verdict == Verdict.SUPERSEDED ? WriteResult.SUPERSEDED : steps.write(step.fence(), verdict));
+                verdict -> verdict == Verdict.SUPERSEDED ? WriteResult.SUPERSEDED : engine.workerSteps.write(step.fence(), verdict));
         // Any other result may go to a stalled worker, whose workflow has continued without it.
         if (answer.result() == WriteResult.Status.APPLIED) {
             workflowSees(answer.refund());
@@ -651,9 +633,9 @@ class Product {
     void lookUp(Lookup due) {
         tick();
         if (due.payment() == null) {
-            outside.lookUp(PROVIDER, due.id());
+            engine.outflowCalls.lookUp(PROVIDER, due.id());
         } else {
-            outside.readPaymentIfDueAndGetPause(PROVIDER, SHOP.value(), due.payment());
+            engine.outflowCalls.readPaymentIfDueAndGetPause(PROVIDER, SHOP.value(), due.payment());
         }
     }
 
@@ -661,16 +643,16 @@ class Product {
     void sweep() {
         tick();
 
-        new OrphanMatcher(transactions).matchNext(100);
+        engine.orphanMatcher.matchNext(100);
     }
 
     /** An approver reports a top-up, and the sweep releases what has waited for one. */
     void reportTopUp() {
         tick();
-        new ProviderControls(transactions)
+        engine.providerControls
                 .reportTopUp(PROVIDER, new ProviderControl.AuditInfo(Desk.SECOND, "the seller has paid in"));
         tick();
-        new LowBalances(transactions).releaseToppedUp(100);
+        engine.lowBalances.releaseToppedUp(100);
     }
 
     void backUp() {
@@ -682,23 +664,23 @@ class Product {
     /** Restores the backup, and runs the periodic check that must notice the loss. */
     void restore() {
         tick();
-        recovery.detector().checkDatabase();
+        engine.recovery.detector().checkDatabase();
         stage.restore();
         seenByWorkflows = seenAtBackUp;
-        recovery.detector().checkDatabase();
-        if (!recovery.status().isOn()) {
+        engine.recovery.detector().checkDatabase();
+        if (!engine.recovery.status().isOn()) {
             throw new IllegalStateException("the product has not noticed the restore");
         }
     }
 
     void endRecoveryWithDataLoss() {
         tick();
-        recovery.endWithDataLoss(new ProviderControl.AuditInfo(Desk.SECOND, "restored from a backup"));
+        engine.recovery.endWithDataLoss(new ProviderControl.AuditInfo(Desk.SECOND, "restored from a backup"));
     }
 
     /** How the stored sums and cases differ from those of a recount. */
     List<String> audit() {
-        return new ConsistencyCheck(transactions)
+        return new ConsistencyCheck(engine.transactions)
                 .findInconsistencies().stream().map(Object::toString).toList();
     }
 

@@ -1,4 +1,5 @@
 package dev.refundfence.engine.batch;
+import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.BATCHES;
 import static dev.refundfence.engine.schema.Tables.BATCH_VERDICTS;
@@ -34,7 +35,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jooq.DSLContext;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
@@ -48,7 +48,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param batch the batch's row, read without a lock before the step
  */
-record BatchAcceptance(Transactions transactions, RefundIntake intake, ProviderAccess providers, BatchesRecord batch) {
+record BatchAcceptance(Transactions transactions, RefundIntake intake, PaymentIntake paymentIntake, ProviderAccess providers, BatchesRecord batch) {
 
     // Keep enough refunds in flight to stay busy during the runner's half-second sleep, one step of every other batch,
     // and the provider's response time. Keep no more than that, because refunds in flight can still be paid after a
@@ -77,7 +77,7 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake, ProviderA
         if (lines.isEmpty()) {
             return advanceCursor();
         }
-        NewerFiles newerFiles = transactions.read(sql -> NewerFiles.read(sql, batch, lines));
+        NewerFiles newerFiles = transactions.read(tx -> NewerFiles.read(tx, batch, lines));
         List<WithdrawnLines.Line> withdrawn = readWithdrawnFromOtherFiles(lines);
         for (CheckedLine line : lines) {
             LineStep step;
@@ -107,7 +107,7 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake, ProviderA
                         Stream.of(line.checked().getPaymentId(), line.checked().getProviderPaymentId()))
                 .toList();
         List<WithdrawnLines.Line> withdrawn =
-                transactions.read(sql -> WithdrawnLines.read(sql, batch.getCaller(), paymentIds));
+                transactions.read(tx -> WithdrawnLines.read(tx, batch.getCaller(), paymentIds));
         Set<String> ownKeys = withdrawn.stream()
                 .filter(line -> line.batchId() == batch.getId())
                 .map(WithdrawnLines.Line::key)
@@ -133,12 +133,12 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake, ProviderA
         List<CheckedLine> next = new ArrayList<>();
         for (String provider : providerNames()) {
             int window = window(provider);
-            next.addAll(transactions.read(sql -> {
-                int inFlight = sql.fetchCount(
+            next.addAll(transactions.read(tx -> {
+                int inFlight = tx.fetchCount(
                         BatchRefunds.BY_STATUS,
                         BatchRefunds.isInFlight(batch.getId()),
                         REFUND_JOBS.PROVIDER.eq(provider));
-                return CheckedLine.readWaiting(sql, batch.getId(), provider, Math.clamp(window - inFlight, 0, most));
+                return CheckedLine.readWaiting(tx, batch.getId(), provider, Math.clamp(window - inFlight, 0, most));
             }));
         }
         return next.stream()
@@ -151,7 +151,7 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake, ProviderA
         int most = batch.getOnTrial()
                 ? BatchFailures.TRIAL_LINES
                         - transactions
-                                .read(sql -> new BatchFailures(sql, batch).readTrialRefunds())
+                                .read(tx -> new BatchFailures(tx, batch).readTrialRefunds())
                                 .size()
                 : LINES_PER_STEP;
         // While the daily limit pauses the batch, trying one line is enough to learn whether there is room again.
@@ -170,11 +170,11 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake, ProviderA
     }
 
     private LineStep reject(CheckedLine line, String code, String message) {
-        return transactions.write(sql -> {
-            if (lockIfUnchanged(sql) == null || !line.stopWaiting(sql)) {
+        return transactions.write(tx -> {
+            if (lockIfUnchanged(tx) == null || !line.stopWaiting(tx)) {
                 return LineStep.OVERTAKEN;
             }
-            line.storeRejected(sql, code, message);
+            line.storeRejected(tx, code, message);
             return LineStep.DONE;
         });
     }
@@ -183,44 +183,44 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake, ProviderA
         BatchVerdictsRecord checked = line.checked();
         RegistrationResult registration = checked.getCapturedMinor() == null
                 ? null
-                : new PaymentIntake(transactions)
+                : paymentIntake
                         .registerIfUnknown(
                                 CheckedLine.paymentToRegister(batch.getCaller(), checked),
                                 !providers.payments().readsEachPayment(checked.getProvider()));
-        return transactions.run(sql -> {
-            BatchesRecord row = lockIfUnchanged(sql);
-            if (row == null || !line.stopWaiting(sql)) {
+        return transactions.run(tx -> {
+            BatchesRecord row = lockIfUnchanged(tx);
+            if (row == null || !line.stopWaiting(tx)) {
                 return TransactionResult.rollBack(LineStep.OVERTAKEN);
             }
 
             if (registration instanceof RegistrationResult.AlreadyRegistered(StoredPayment stored)) {
-                line.storePaymentId(sql, stored.payment().paymentId());
+                line.storePaymentId(tx, stored.payment().paymentId());
             }
-            if (isPaymentCorrected(sql, line)) {
-                line.storeRejected(sql, RejectionCode.PAYMENT_CONFLICT.word(), PAYMENT_CORRECTED_MESSAGE);
-            } else if (!storeRefundOrRejection(sql, line, registration)) {
+            if (isPaymentCorrected(tx, line)) {
+                line.storeRejected(tx, RejectionCode.PAYMENT_CONFLICT.word(), PAYMENT_CORRECTED_MESSAGE);
+            } else if (!storeRefundOrRejection(tx, line, registration)) {
                 return TransactionResult.rollBack(LineStep.OVER_DAILY_LIMIT);
             }
             if (row.getPause() == BatchPauseReason.DAILY_LIMIT) {
-                BatchRows.changeState(sql, row, BatchState.RUNNING, Transitions.SYSTEM_ACTOR, null);
+                BatchRows.changeState(tx, row, BatchState.RUNNING, Transitions.SYSTEM_ACTOR, null);
             }
             return TransactionResult.commit(LineStep.DONE);
         });
     }
 
     /** Locks the line's payment, and compares its registration with what the check saw. False if the line's key is taken. */
-    private boolean isPaymentCorrected(DSLContext sql, CheckedLine line) {
-        LockedPayment payment = lockPayment(sql, line);
+    private boolean isPaymentCorrected(Tx tx, CheckedLine line) {
+        LockedPayment payment = lockPayment(tx, line);
         BatchVerdictsRecord checked = line.checked();
         return payment != null
                 && !(payment.providerRef().equals(CheckedLine.providerPaymentRef(checked))
                         && Objects.equals(payment.row().getSeller(), checked.getSeller()))
-                && findRefund(sql, line) == null;
+                && findRefund(tx, line) == null;
     }
 
-    private @Nullable RefundJobsRecord findRefund(DSLContext sql, CheckedLine line) {
+    private @Nullable RefundJobsRecord findRefund(Tx tx, CheckedLine line) {
         String key = Objects.requireNonNull(line.refundKey());
-        return Jobs.findAll(sql, batch.getCaller(), List.of(key)).get(key);
+        return Jobs.findAll(tx, batch.getCaller(), List.of(key)).get(key);
     }
 
     /**
@@ -228,25 +228,25 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake, ProviderA
      * line carries its payment.
      */
     private boolean storeRefundOrRejection(
-            DSLContext sql, CheckedLine line, @Nullable RegistrationResult registration) {
+            Tx tx, CheckedLine line, @Nullable RegistrationResult registration) {
         var requester = new Requester.Batch(batch.getId(), batch.getUploadedBy(), batch.getApprovedBy() != null);
 
-        switch (intake.acceptPreviewed(sql, toRefundRequest(line), requester, confirmedMinor(sql, line.checked()))) {
+        switch (intake.acceptPreviewed(tx, toRefundRequest(line), requester, confirmedMinor(tx, line.checked()))) {
             case IntakeResult.Accepted accepted -> {}
             // The key had a tombstone, so the line has become a cancelled refund of this batch.
             case IntakeResult.AlreadyAccepted own
             when batch.getId().equals(own.refund().batchId()) -> {}
-            case IntakeResult.AlreadyAccepted known -> line.storeKnown(sql);
-            case IntakeResult.Conflict conflict -> line.storeRejected(sql, LineResult.KEY_CONFLICT, conflict.message());
+            case IntakeResult.AlreadyAccepted known -> line.storeKnown(tx);
+            case IntakeResult.Conflict conflict -> line.storeRejected(tx, LineResult.KEY_CONFLICT, conflict.message());
             case IntakeResult.Rejected rejected
             when rejected.code() == RejectionCode.DAILY_LIMIT_EXCEEDED -> {
                 return false;
             }
             case IntakeResult.Rejected rejected
             when registration instanceof RegistrationResult.Rejected cause ->
-                line.storeRejected(sql, cause.code().word(), cause.message());
+                line.storeRejected(tx, cause.code().word(), cause.message());
             case IntakeResult.Rejected rejected ->
-                line.storeRejected(sql, rejected.code().word(), rejected.message());
+                line.storeRejected(tx, rejected.code().word(), rejected.message());
         }
         return true;
     }
@@ -255,27 +255,27 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake, ProviderA
      * Returns the external money that the line's approver saw in the preview. Returns zero if any money has been returned since then,
      * because a new payout could have replaced the returned money without changing the total. The payment must be locked.
      */
-    private long confirmedMinor(DSLContext sql, BatchVerdictsRecord checked) {
+    private long confirmedMinor(Tx tx, BatchVerdictsRecord checked) {
         long shownMinor = Objects.requireNonNullElse(checked.getSeenMinor(), 0L);
-        return shownMinor > 0 && hasMoneyComeBackSinceUpload(sql, checked.getPaymentId()) ? 0 : shownMinor;
+        return shownMinor > 0 && hasMoneyComeBackSinceUpload(tx, checked.getPaymentId()) ? 0 : shownMinor;
     }
 
-    private boolean hasMoneyComeBackSinceUpload(DSLContext sql, String paymentId) {
-        return sql.fetchExists(
+    private boolean hasMoneyComeBackSinceUpload(Tx tx, String paymentId) {
+        return tx.fetchExists(
                         REFUND_JOBS.forceIndex("ix_refund_jobs_payment"),
                         REFUND_JOBS.CALLER.eq(batch.getCaller()),
                         REFUND_JOBS.PAYMENT_ID.eq(paymentId),
                         REFUND_JOBS.ENDED_UNPAID.isTrue(),
                         REFUND_JOBS.CLOSED_AT.ge(batch.getCreatedAt()))
-                || sql.fetchExists(
+                || tx.fetchExists(
                         OUTFLOWS.forceIndex("ix_outflows_payment"),
                         Outflows.ofPayment(batch.getCaller(), paymentId),
                         OUTFLOWS.REVERSED_AT.ge(batch.getCreatedAt()));
     }
 
     /** Locks the batch's row; null if the batch was paused, resumed or cancelled since this step began. */
-    private @Nullable BatchesRecord lockIfUnchanged(DSLContext sql) {
-        BatchesRecord row = Objects.requireNonNull(BatchRows.lock(sql, batch.getId()));
+    private @Nullable BatchesRecord lockIfUnchanged(Tx tx) {
+        BatchesRecord row = Objects.requireNonNull(BatchRows.lock(tx, batch.getId()));
         return row.getChangedAt().equals(batch.getChangedAt()) && row.getState() == batch.getState() ? row : null;
     }
 
@@ -283,24 +283,24 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake, ProviderA
         if (batch.getState() != BatchState.RUNNING) {
             return;
         }
-        transactions.write(sql -> {
-            BatchesRecord row = lockIfUnchanged(sql);
+        transactions.write(tx -> {
+            BatchesRecord row = lockIfUnchanged(tx);
             if (row != null) {
-                BatchRows.changeToPaused(sql, row, BatchPauseReason.DAILY_LIMIT, Transitions.SYSTEM_ACTOR, null);
+                BatchRows.changeToPaused(tx, row, BatchPauseReason.DAILY_LIMIT, Transitions.SYSTEM_ACTOR, null);
             }
             return row != null;
         });
     }
 
     /** Null if the payment is not registered. */
-    private @Nullable LockedPayment lockPayment(DSLContext sql, CheckedLine line) {
-        return LockedPayment.lock(sql, batch.getCaller(), line.checked().getPaymentId());
+    private @Nullable LockedPayment lockPayment(Tx tx, CheckedLine line) {
+        return LockedPayment.lock(tx, batch.getCaller(), line.checked().getPaymentId());
     }
 
     /** Moves {@code batches.accepted_lines} up to the first line that still waits. Returns whether it has moved. */
     private boolean advanceCursor() {
-        int cursor = transactions.read(sql -> providerNames().stream()
-                .flatMap(provider -> Stream.ofNullable(sql.select(DSL.min(BATCH_VERDICTS.LINE))
+        int cursor = transactions.read(tx -> providerNames().stream()
+                .flatMap(provider -> Stream.ofNullable(tx.select(DSL.min(BATCH_VERDICTS.LINE))
                         .from(BATCH_VERDICTS.forceIndex("ix_batch_verdicts_waiting"))
                         .where(BATCH_VERDICTS.BATCH_ID.eq(batch.getId()), BATCH_VERDICTS.WAITING_AT.eq(provider))
                         .fetchSingle()
@@ -309,7 +309,7 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake, ProviderA
                 .min()
                 .orElse(batch.getLineCount()));
         return cursor > batch.getAcceptedLines()
-                && transactions.write(sql -> sql.update(BATCHES)
+                && transactions.write(tx -> tx.update(BATCHES)
                                 .set(BATCHES.ACCEPTED_LINES, cursor)
                                 .where(BATCHES.ID.eq(batch.getId()), BATCHES.ACCEPTED_LINES.lt(cursor))
                                 .execute())

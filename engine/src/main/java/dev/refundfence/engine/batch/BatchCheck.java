@@ -1,4 +1,5 @@
 package dev.refundfence.engine.batch;
+import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.BATCHES;
 import static dev.refundfence.engine.schema.Tables.BATCH_LINES;
@@ -56,7 +57,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
@@ -174,8 +174,8 @@ final class BatchCheck {
                         request -> request.key().value(),
                         request -> request.amountMinor() == null,
                         Boolean::logicalAnd));
-        return transactions.read(sql -> SuccessorKeys.findLatest(
-                sql,
+        return transactions.read(tx -> SuccessorKeys.findLatest(
+                tx,
                 batch.getCaller(),
                 asksForAllByKey.keySet(),
                 (key, refund) -> SuccessorKeys.hasEndedUnpaid(refund)
@@ -237,8 +237,8 @@ final class BatchCheck {
                 .where(BATCH_VERDICTS.BATCH_ID.eq(batch.getId()), BATCH_VERDICTS.VERDICT.eq(LineVerdict.READY))
                 .asField();
         return batch.getNote() != null
-                && transactions.read(sql -> movedAt().plus(RETRY_UNREADABLE_FOR).isBefore(DatabaseClock.read(sql))
-                        && sql.fetchCount(
+                && transactions.read(tx -> movedAt().plus(RETRY_UNREADABLE_FOR).isBefore(DatabaseClock.read(tx))
+                        && tx.fetchCount(
                                         BATCH_VERDICTS,
                                         BATCH_VERDICTS.BATCH_ID.eq(batch.getId()),
                                         BATCH_VERDICTS.VERDICT.eq(LineVerdict.REJECTED),
@@ -258,7 +258,7 @@ final class BatchCheck {
         Duration waited = Duration.between(movedAt(), transactions.read(DatabaseClock::read));
         Duration pause = Duration.ofMillis(
                 Math.clamp(waited.toMillis(), MIN_RETRY_PAUSE.toMillis(), RETRY_UNREADABLE_FOR.toMillis()));
-        transactions.write(sql -> sql.update(BATCHES)
+        transactions.write(tx -> tx.update(BATCHES)
                 .set(BATCHES.NOTE, note)
                 .set(BATCHES.CHECK_RETRY_AT, DatabaseClock.nowPlus(pause))
                 .where(BATCHES.ID.eq(batch.getId()), BATCHES.STATE.eq(BatchState.CHECKING))
@@ -267,8 +267,8 @@ final class BatchCheck {
     }
 
     /** While the check waits for a payment, the chunk is only that line. */
-    private List<BatchLinesRecord> readChunkAndLoadVariants(DSLContext sql) {
-        List<BatchLinesRecord> lines = sql.selectFrom(BATCH_LINES.forceIndex("PRIMARY"))
+    private List<BatchLinesRecord> readChunkAndLoadVariants(Tx tx) {
+        List<BatchLinesRecord> lines = tx.selectFrom(BATCH_LINES.forceIndex("PRIMARY"))
                 .where(BATCH_LINES.BATCH_ID.eq(batch.getId()), BATCH_LINES.LINE.gt(batch.getCheckedLines()))
                 .orderBy(BATCH_LINES.LINE)
                 .limit(batch.getNote() == null ? LINES_PER_CHUNK : 1)
@@ -277,7 +277,7 @@ final class BatchCheck {
                 .flatMap(line -> Stream.ofNullable(line.getOperationKey()))
                 .toList();
         Field<Integer> first = DSL.min(BATCH_LINES.LINE);
-        variantStartLinesByKey = sql.select(BATCH_LINES.OPERATION_KEY, first)
+        variantStartLinesByKey = tx.select(BATCH_LINES.OPERATION_KEY, first)
                 .from(BATCH_LINES.forceIndex("ix_batch_lines_key"))
                 .where(BATCH_LINES.BATCH_ID.eq(batch.getId()), BATCH_LINES.OPERATION_KEY.in(keys))
                 .groupBy(BATCH_LINES.BATCH_ID, BATCH_LINES.OPERATION_KEY, BATCH_LINES.FINGERPRINT)
@@ -544,7 +544,7 @@ final class BatchCheck {
         } else {
             // This applies only to a specific amount, because "all" already takes earlier refunds into account.
             if (DuplicateRule.isPossibleDuplicate(
-                    payments.externalMinor(payment), minor, transactions.duplicateThresholdPercent())) {
+                    payments.externalMinor(payment), minor, transactions.policy().duplicateThresholdPercent())) {
                 warnings.add(LineWarning.MAY_BE_PAID);
             }
             if (!export.hasItem() && payments.hasEarlierLine(paymentId, minor)) {
@@ -567,12 +567,12 @@ final class BatchCheck {
         List<BatchReports.Total> sums = totals.values().stream()
                 .map(total -> isComplete ? withBalanceAndSendingTime(total, verdicts) : total)
                 .toList();
-        return transactions.write(sql -> {
-            BatchesRecord row = Objects.requireNonNull(BatchRows.lock(sql, batch.getId()));
+        return transactions.write(tx -> {
+            BatchesRecord row = Objects.requireNonNull(BatchRows.lock(tx, batch.getId()));
             if (row.getState() != BatchState.CHECKING || !row.getCheckedLines().equals(batch.getCheckedLines())) {
                 return false;
             }
-            Inserts.all(sql, verdicts);
+            Inserts.all(tx, verdicts);
             row.setCheckedLines(checked);
             row.setNote(null);
             row.setTotals(BatchRows.toJson(sums));
@@ -583,9 +583,9 @@ final class BatchCheck {
                         row.getSha256(),
                         row.getSourceId(),
                         sums,
-                        BatchReports.countByVerdict(sql, row.getId()),
+                        BatchReports.countByVerdict(tx, row.getId()),
                         needsApproval))));
-                BatchRows.changeState(sql, row, BatchState.CHECKED, Transitions.SYSTEM_ACTOR, null);
+                BatchRows.changeState(tx, row, BatchState.CHECKED, Transitions.SYSTEM_ACTOR, null);
             } else {
                 row.update();
             }
@@ -598,7 +598,7 @@ final class BatchCheck {
         // Sellers pay their own refunds, so the merchant's balance says nothing about such a batch.
         boolean hasSellers =
                 unstored.stream().anyMatch(line -> line.getSeller() != null && provider.equals(line.getProvider()))
-                        || transactions.read(sql -> sql.fetchExists(
+                        || transactions.read(tx -> tx.fetchExists(
                                 BATCH_VERDICTS,
                                 BATCH_VERDICTS.BATCH_ID.eq(batch.getId()),
                                 BATCH_VERDICTS.PROVIDER.eq(provider),

@@ -1,4 +1,5 @@
 package dev.refundfence.engine.batch;
+import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.BATCH_VERDICTS;
 import static dev.refundfence.engine.schema.Tables.PAYMENTS;
@@ -20,7 +21,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jooq.Condition;
-import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jooq.Records;
 import org.jooq.impl.DSL;
@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Takes no locks. Used within one transaction.
  */
-record BatchFailures(DSLContext sql, BatchesRecord batch) {
+record BatchFailures(Tx tx, BatchesRecord batch) {
 
     /** A batch starts with a <em>trial</em>: only this many lines are accepted until it is clear that they will not pause it. */
     static final int TRIAL_LINES = 10;
@@ -86,7 +86,7 @@ record BatchFailures(DSLContext sql, BatchesRecord batch) {
         // No operator has reviewed the trial's failures, even if the batch was paused and resumed in the meantime.
         Instant resumedAt = batch.getOnTrial() ? batch.getStartedAt() : batch.getChangedAt();
         Field<String> cause = CAUSE.as("cause");
-        return sql.select(
+        return tx.select(
                         cause,
                         DSL.count(),
                         DSL.count().filterWhere(REFUND_JOBS.CREATED_AT.ge(resumedAt)),
@@ -102,7 +102,7 @@ record BatchFailures(DSLContext sql, BatchesRecord batch) {
         Field<String> seller = DSL.field(DSL.select(PAYMENTS.SELLER)
                 .from(PAYMENTS)
                 .where(PAYMENTS.CALLER.eq(REFUND_JOBS.CALLER), PAYMENTS.PAYMENT_ID.eq(REFUND_JOBS.PAYMENT_ID)));
-        List<CountedRefund> window = sql.select(hasThisCause, seller)
+        List<CountedRefund> window = tx.select(hasThisCause, seller)
                 .from(REFUND_JOBS.forceIndex("ix_refund_jobs_batch_created"))
                 .where(REFUND_JOBS.BATCH_ID.eq(batch.getId()), REFUND_JOBS.CREATED_AT.le(failures.latestAcceptedAt()))
                 .orderBy(REFUND_JOBS.CREATED_AT.desc())
@@ -134,7 +134,7 @@ record BatchFailures(DSLContext sql, BatchesRecord batch) {
 
     /** The merchant's own payments count as those of one more seller. */
     private boolean hasSeveralSellers() {
-        var sellers = sql.selectDistinct(BATCH_VERDICTS.SELLER)
+        var sellers = tx.selectDistinct(BATCH_VERDICTS.SELLER)
                 .from(BATCH_VERDICTS)
                 .where(BATCH_VERDICTS.BATCH_ID.eq(batch.getId()), BATCH_VERDICTS.PROVIDER.isNotNull())
                 .limit(2)
@@ -167,7 +167,7 @@ record BatchFailures(DSLContext sql, BatchesRecord batch) {
 
     /** The batch's first refunds, at most {@link #TRIAL_LINES}. */
     List<RefundJobsRecord> readTrialRefunds() {
-        return sql.selectFrom(REFUND_JOBS.forceIndex("ix_refund_jobs_batch_created"))
+        return tx.selectFrom(REFUND_JOBS.forceIndex("ix_refund_jobs_batch_created"))
                 .where(REFUND_JOBS.BATCH_ID.eq(batch.getId()))
                 .orderBy(REFUND_JOBS.CREATED_AT)
                 .limit(TRIAL_LINES)

@@ -81,9 +81,9 @@ final class BatchRefunds {
      * Cancels some of the refunds that cannot have been paid, and returns whether it cancelled any. The newest come first, because the
      * dispatcher sends the oldest first. In the same order, a slow cancel would arrive at each refund just after its send.
      */
-    static boolean cancel(Transactions transactions, long batchId) {
+    static boolean cancel(Transactions transactions, Cancellations cancellations, long batchId) {
         // Only leaves out refunds that are not worth a try. The core decides, under each payment's lock.
-        List<Long> candidates = transactions.read(sql -> sql.select(REFUND_JOBS.ID)
+        List<Long> candidates = transactions.read(tx -> tx.select(REFUND_JOBS.ID)
                 .from(BY_STATUS)
                 .where(isOpen(batchId), REFUND_JOBS.BATCH_STATUS.ne(PENDING))
                 .and(DSL.or(
@@ -92,7 +92,7 @@ final class BatchRefunds {
                         REFUND_JOBS.REVIEW_REASON.ne(ReviewReason.OUTCOME_UNKNOWN)))
                 .orderBy(REFUND_JOBS.ID.desc())
                 .fetch(REFUND_JOBS.ID));
-        var cancellations = new Cancellations(transactions);
+        
         int cancelled = 0;
         for (long id : candidates) {
             CancellationResult result = cancellations.cancelAsRequester(id, "batch " + batchId, BATCH_CANCELLED);

@@ -1,4 +1,5 @@
 package dev.refundfence.engine.batch;
+import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.BATCHES;
 import static dev.refundfence.engine.schema.Tables.BATCH_VERDICTS;
@@ -33,7 +34,6 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jooq.Condition;
-import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jooq.Records;
 import org.jooq.impl.DSL;
@@ -168,17 +168,17 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
     public record ChartPoint(Instant at, int paid, int unpaid) {}
 
     public Preview preview(long id) {
-        return transactions.read(sql -> {
-            BatchesRecord row = fetchBatchRow(sql, id);
-            Map<LineVerdict, Integer> lines = countByVerdict(sql, id);
+        return transactions.read(tx -> {
+            BatchesRecord row = fetchBatchRow(tx, id);
+            Map<LineVerdict, Integer> lines = countByVerdict(tx, id);
             return new Preview(
-                    Batch.of(row), BatchRows.totals(row), lines, minSendingTime(row), dailyLimitLeft(sql, row));
+                    Batch.of(row), BatchRows.totals(row), lines, minSendingTime(row), dailyLimitLeft(tx, row));
         });
     }
 
-    private Map<String, Long> dailyLimitLeft(DSLContext sql, BatchesRecord row) {
+    private Map<String, Long> dailyLimitLeft(Tx tx, BatchesRecord row) {
         Map<String, Long> before =
-                row.getState() == BatchState.CHECKED ? limits.leftForBulkToday(sql, row.getCaller()) : Map.of();
+                row.getState() == BatchState.CHECKED ? limits.leftForBulkToday(tx, row.getCaller()) : Map.of();
         Map<String, Long> after = new TreeMap<>();
         for (Total total : BatchRows.totals(row)) {
             String currency = total.amount().currency();
@@ -191,19 +191,19 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
     }
 
     public Progress progress(long id) {
-        return transactions.read(sql -> progress(sql, fetchBatchRow(sql, id)));
+        return transactions.read(tx -> progress(tx, fetchBatchRow(tx, id)));
     }
 
-    static Progress progress(DSLContext sql, BatchesRecord row) {
+    static Progress progress(Tx tx, BatchesRecord row) {
         Map<LineResult.Outcome, Integer> lines = new EnumMap<>(LineResult.Outcome.class);
         Stream.of(LineResult.Outcome.values()).forEach(outcome -> lines.put(outcome, 0));
-        List<CauseCount> groups = sql.select(REFUND_JOBS.BATCH_STATUS, DSL.count())
+        List<CauseCount> groups = tx.select(REFUND_JOBS.BATCH_STATUS, DSL.count())
                 .from(BatchRefunds.BY_STATUS)
                 .where(REFUND_JOBS.BATCH_ID.eq(row.getId()))
                 .groupBy(REFUND_JOBS.BATCH_STATUS)
                 .fetch(Records.mapping(CauseCount::new));
         groups.forEach(group -> lines.merge(LineResult.Outcome.of(group.cause()), group.lines(), Integer::sum));
-        countByVerdict(sql, row.getId()).forEach((verdict, count) -> {
+        countByVerdict(tx, row.getId()).forEach((verdict, count) -> {
             if (!verdict.isPayable()) {
                 lines.merge(outcomeOfUnpayable(verdict), count, Integer::sum);
             }
@@ -217,24 +217,24 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
                 .toList();
         int waiting = lines.getOrDefault(LineResult.Outcome.WAITING, 0);
         boolean isSending = waiting > 0 && row.getState() == BatchState.RUNNING;
-        Instant end = isSending ? expectedEnd(sql, row, waiting) : expectedEndOfCheck(sql, row);
+        Instant end = isSending ? expectedEnd(tx, row, waiting) : expectedEndOfCheck(tx, row);
         return new Progress(Batch.of(row), lines, needsPerson, end);
     }
 
-    private static @Nullable Instant expectedEndOfCheck(DSLContext sql, BatchesRecord row) {
+    private static @Nullable Instant expectedEndOfCheck(Tx tx, BatchesRecord row) {
         if (row.getState() != BatchState.CHECKING || row.getCheckedLines() == 0) {
             return null;
         }
-        Duration soFar = Duration.between(row.getChangedAt(), DatabaseClock.read(sql));
+        Duration soFar = Duration.between(row.getChangedAt(), DatabaseClock.read(tx));
         return row.getChangedAt().plus(soFar.multipliedBy(row.getLineCount()).dividedBy(row.getCheckedLines()));
     }
 
     // Extrapolates the last minute's pace. If ten or fewer refunds have ended in that time, as just after a start or a
     // resume, the provider's rate limit is used instead.
-    private static Instant expectedEnd(DSLContext sql, BatchesRecord row, int waiting) {
-        Instant now = DatabaseClock.read(sql);
+    private static Instant expectedEnd(Tx tx, BatchesRecord row, int waiting) {
+        Instant now = DatabaseClock.read(tx);
         Instant since = Collections.max(List.of(row.getChangedAt(), now.minus(PACE_WINDOW)));
-        int ended = sql.fetchCount(
+        int ended = tx.fetchCount(
                 BatchRefunds.BY_STATUS, BatchRefunds.isClosed(row.getId()), REFUND_JOBS.CLOSED_AT.gt(since));
         int payable = BatchRows.countPayableLines(row);
         Duration timePerRefund = ended > BatchFailures.TRIAL_LINES
@@ -248,13 +248,13 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
      * Empty before the start.
      */
     public List<ChartPoint> chartPoints(long id, int steps) {
-        return transactions.read(sql -> {
-            BatchesRecord row = fetchBatchRow(sql, id);
+        return transactions.read(tx -> {
+            BatchesRecord row = fetchBatchRow(tx, id);
             Instant start = row.getStartedAt();
             if (start == null) {
                 return List.of();
             }
-            Instant end = row.getEndedAt() == null ? DatabaseClock.read(sql) : row.getEndedAt();
+            Instant end = row.getEndedAt() == null ? DatabaseClock.read(tx) : row.getEndedAt();
             long micros = Math.max(0, ChronoUnit.MICROS.between(start, end)) / steps + 1;
             int[] paid = new int[steps];
             int[] unpaid = new int[steps];
@@ -262,7 +262,7 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
                             "TIMESTAMPDIFF(MICROSECOND, {0}, closed_at) DIV {1}",
                             Long.class, DSL.val(start, REFUND_JOBS.CLOSED_AT), DSL.inline(micros))
                     .as("step");
-            sql.select(REFUND_JOBS.BATCH_STATUS, step, DSL.count())
+            tx.select(REFUND_JOBS.BATCH_STATUS, step, DSL.count())
                     .from(BatchRefunds.BY_STATUS)
                     .where(BatchRefunds.isClosed(id))
                     .groupBy(REFUND_JOBS.BATCH_STATUS, step)
@@ -287,26 +287,26 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
      * The batches that have lines to check or submit, but that no {@link BatchRunner} has advanced after {@code since}: a step keeps failing,
      * a thread has died, or a provider does not respond during the check. A batch that waits for a person or for its refunds is not stuck.
      */
-    public static List<Long> stuckBatchIds(DSLContext sql, Instant since) {
-        return sql
+    public static List<Long> stuckBatchIds(Tx tx, Instant since) {
+        return tx
                 .selectFrom(BATCHES.forceIndex("ix_batches_open"))
                 .where(BATCHES.ENDED_AT.isNull(), BATCHES.CHANGED_AT.lt(since))
                 .and(BATCHES.STATE.in(BatchState.CHECKING, BatchState.RUNNING, BatchState.CANCELLED))
                 .and(BATCHES.RUNNER_UNTIL.isNull().or(BATCHES.RUNNER_UNTIL.lt(since)))
                 .fetch()
                 .stream()
-                .filter(row -> !waitsForItsRefunds(sql, row, since))
+                .filter(row -> !waitsForItsRefunds(tx, row, since))
                 .map(BatchesRecord::getId)
                 .toList();
     }
 
-    private static boolean waitsForItsRefunds(DSLContext sql, BatchesRecord row, Instant since) {
-        if (row.getOnTrial() && new BatchFailures(sql, row).awaitsResults(since)) {
+    private static boolean waitsForItsRefunds(Tx tx, BatchesRecord row, Instant since) {
+        if (row.getOnTrial() && new BatchFailures(tx, row).awaitsResults(since)) {
             return true;
         }
         long id = row.getId();
         Condition awaited = BatchRows.hasLinesToSubmit(row) ? BatchRefunds.isInFlight(id) : BatchRefunds.isOpen(id);
-        return sql.fetchExists(
+        return tx.fetchExists(
                 BatchRefunds.BY_STATUS, awaited.or(BatchRefunds.isClosed(id).and(REFUND_JOBS.CLOSED_AT.gt(since))));
     }
 
@@ -315,12 +315,12 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
      * this then counts the others.
      */
     public int countOpenRefunds(long id) {
-        return transactions.read(sql -> sql.fetchCount(BatchRefunds.BY_STATUS, BatchRefunds.isOpen(id)));
+        return transactions.read(tx -> tx.fetchCount(BatchRefunds.BY_STATUS, BatchRefunds.isOpen(id)));
     }
 
     /** By currency, the sum of the payable lines for this provider that have not become refunds yet. Reads each of those lines. */
     public List<Money> unacceptedSums(long id, String provider) {
-        return transactions.read(sql -> sql.select(DSL.sum(BATCH_VERDICTS.AMOUNT_MINOR), BATCH_VERDICTS.CURRENCY)
+        return transactions.read(tx -> tx.select(DSL.sum(BATCH_VERDICTS.AMOUNT_MINOR), BATCH_VERDICTS.CURRENCY)
                 .from(BATCH_VERDICTS.forceIndex("ix_batch_verdicts_waiting"))
                 .where(BATCH_VERDICTS.BATCH_ID.eq(id), BATCH_VERDICTS.WAITING_AT.eq(provider))
                 .groupBy(BATCH_VERDICTS.CURRENCY)
@@ -344,26 +344,26 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
      * @param afterLine the {@link LineResult#line} of the previous page's last line; 0 for the first page
      */
     public List<LineResult> lines(long id, @Nullable LineVerdict verdict, int afterLine, int limit) {
-        return transactions.read(sql ->
-                toResults(sql, fetchBatchRow(sql, id), CheckedLine.readPage(sql, id, verdict, afterLine, limit)));
+        return transactions.read(tx ->
+                toResults(tx, fetchBatchRow(tx, id), CheckedLine.readPage(tx, id, verdict, afterLine, limit)));
     }
 
     /** As {@link #lines}, for the payable lines that have this warning. */
     public List<LineResult> linesWithWarning(long id, LineWarning warning, int afterLine, int limit) {
-        return transactions.read(sql ->
-                toResults(sql, fetchBatchRow(sql, id), CheckedLine.readWarned(sql, id, warning, afterLine, limit)));
+        return transactions.read(tx ->
+                toResults(tx, fetchBatchRow(tx, id), CheckedLine.readWarned(tx, id, warning, afterLine, limit)));
     }
 
     /** As {@link #lines}, for the lines that were withdrawn before or after they became refunds. May read all lines of the batch. */
     public List<LineResult> withdrawnLines(long id, int afterLine, int limit) {
         return transactions.read(
-                sql -> toResults(sql, fetchBatchRow(sql, id), CheckedLine.readWithdrawn(sql, id, afterLine, limit)));
+                tx -> toResults(tx, fetchBatchRow(tx, id), CheckedLine.readWithdrawn(tx, id, afterLine, limit)));
     }
 
     /** Adds the current outcome to each of these lines. */
-    static List<LineResult> toResults(DSLContext sql, BatchesRecord batch, List<CheckedLine> lines) {
+    static List<LineResult> toResults(Tx tx, BatchesRecord batch, List<CheckedLine> lines) {
         Map<String, SuccessorKeys.Latest> latest =
-                SuccessorKeys.findLatest(sql, batch.getCaller(), CheckedLine.refundKeys(lines));
+                SuccessorKeys.findLatest(tx, batch.getCaller(), CheckedLine.refundKeys(lines));
         return lines.stream()
                 .map(line -> toResult(batch, line, latest.get(line.refundKey())))
                 .toList();
@@ -458,10 +458,10 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
         return row.getState() == BatchState.CANCELLED ? LineResult.Outcome.CANCELLED : LineResult.Outcome.WAITING;
     }
 
-    static Map<LineVerdict, Integer> countByVerdict(DSLContext sql, long id) {
+    static Map<LineVerdict, Integer> countByVerdict(Tx tx, long id) {
         Map<LineVerdict, Integer> lines = new EnumMap<>(LineVerdict.class);
         Stream.of(LineVerdict.values()).forEach(verdict -> lines.put(verdict, 0));
-        sql.select(BATCH_VERDICTS.VERDICT, DSL.count())
+        tx.select(BATCH_VERDICTS.VERDICT, DSL.count())
                 .from(BATCH_VERDICTS.forceIndex("ix_batch_verdicts_verdict"))
                 .where(BATCH_VERDICTS.BATCH_ID.eq(id))
                 .groupBy(BATCH_VERDICTS.VERDICT)
@@ -480,7 +480,7 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
         return Duration.ofSeconds((long) Math.ceil(seconds));
     }
 
-    private static BatchesRecord fetchBatchRow(DSLContext sql, long id) {
-        return sql.fetchSingle(BATCHES, BATCHES.ID.eq(id));
+    private static BatchesRecord fetchBatchRow(Tx tx, long id) {
+        return tx.fetchSingle(BATCHES, BATCHES.ID.eq(id));
     }
 }

@@ -1,4 +1,5 @@
 package dev.refundfence.engine.batch;
+import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.BATCHES;
 
@@ -8,7 +9,6 @@ import dev.refundfence.engine.schema.tables.records.BatchesRecord;
 import dev.refundfence.engine.types.BatchPauseReason;
 import dev.refundfence.engine.types.BatchState;
 import java.util.List;
-import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
@@ -23,8 +23,8 @@ final class BatchRows {
     private BatchRows() {}
 
     /** Locks the batch's row; null if there is none. Lock it before any payment, to avoid deadlocks. */
-    static @Nullable BatchesRecord lock(DSLContext sql, long id) {
-        return sql.selectFrom(BATCHES).where(BATCHES.ID.eq(id)).forUpdate().fetchOne();
+    static @Nullable BatchesRecord lock(Tx tx, long id) {
+        return tx.selectFrom(BATCHES).where(BATCHES.ID.eq(id)).forUpdate().fetchOne();
     }
 
     /** Whether the batch may submit lines. While the daily limit pauses it, it keeps trying its next line. */
@@ -46,28 +46,28 @@ final class BatchRows {
     }
 
     /** Changes the state of a locked row, and writes all its changed columns. */
-    static void changeState(DSLContext sql, BatchesRecord row, BatchState state, String actor, @Nullable String note) {
+    static void changeState(Tx tx, BatchesRecord row, BatchState state, String actor, @Nullable String note) {
         row.setState(state);
         if (state != BatchState.PAUSED) {
             row.setPause(null);
         }
         row.setNote(truncate(note));
         row.setChangedBy(actor);
-        row.setChangedAt(DatabaseClock.read(sql));
+        row.setChangedAt(DatabaseClock.read(tx));
         row.update();
     }
 
     static void changeToPaused(
-            DSLContext sql, BatchesRecord row, BatchPauseReason pause, String actor, @Nullable String note) {
+            Tx tx, BatchesRecord row, BatchPauseReason pause, String actor, @Nullable String note) {
         row.setPause(pause);
-        changeState(sql, row, BatchState.PAUSED, actor, note);
+        changeState(tx, row, BatchState.PAUSED, actor, note);
     }
 
-    static void changeToCancelled(DSLContext sql, BatchesRecord row, String actor, @Nullable String note) {
+    static void changeToCancelled(Tx tx, BatchesRecord row, String actor, @Nullable String note) {
         row.setSha256(null);
         row.setOnTrial(false);
 
-        changeState(sql, row, BatchState.CANCELLED, actor, note);
+        changeState(tx, row, BatchState.CANCELLED, actor, note);
     }
 
     /** Cuts a text to what the columns for notes and error messages hold. */

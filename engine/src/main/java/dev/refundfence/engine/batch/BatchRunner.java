@@ -1,4 +1,6 @@
 package dev.refundfence.engine.batch;
+import dev.refundfence.engine.intake.PaymentIntake;
+import dev.refundfence.engine.intake.Cancellations;
 
 import static dev.refundfence.engine.schema.Tables.BATCHES;
 
@@ -36,12 +38,18 @@ public final class BatchRunner {
 
     private final Transactions transactions;
     private final RefundIntake intake;
+private final PaymentIntake paymentIntake;
+private final Cancellations cancellations;
+private final BatchUploads uploads;
     private final ProviderAccess providers;
     private final Duration lease;
     private final String runnerId = UUID.randomUUID().toString();
 
     /** Other runners leave a batch alone for {@code lease} after this one has advanced it. That saves work; safety does not need it. */
-    public BatchRunner(Transactions transactions, RefundIntake intake, ProviderAccess providers, Duration lease) {
+    public BatchRunner(Transactions transactions, RefundIntake intake, PaymentIntake paymentIntake, Cancellations cancellations, BatchUploads uploads, ProviderAccess providers, Duration lease) {
+this.paymentIntake = paymentIntake;
+this.cancellations = cancellations;
+this.uploads = uploads;
         this.transactions = transactions;
         this.intake = intake;
         this.providers = providers;
@@ -65,7 +73,7 @@ public final class BatchRunner {
                                 ? new BatchCheck(transactions, intake, providers, batch).checkChunk()
                                 : Rechecks.copyChunk(transactions, batch);
                     case CHECKED -> cancelExpiredPreview(batch.getId());
-                    default -> new BatchUploads(transactions).deleteChunkIfAbandoned(batch.getId());
+                    default -> uploads.deleteChunkIfAbandoned(batch.getId());
                 });
     }
 
@@ -74,14 +82,14 @@ public final class BatchRunner {
      * event {@code batch.finished}.
      */
     private boolean cancelExpiredPreview(long id) {
-        return transactions.run(sql -> {
-            BatchesRecord row = Objects.requireNonNull(BatchRows.lock(sql, id));
+        return transactions.run(tx -> {
+            BatchesRecord row = Objects.requireNonNull(BatchRows.lock(tx, id));
             if (row.getState() != BatchState.CHECKED) {
                 return TransactionResult.rollBack(false);
             }
             row.setNeedsCount(row.getNeedsApproval());
             String note = "the batch was not started within " + PREVIEW_LIFETIME.toDays() + " days";
-            BatchRows.changeToCancelled(sql, row, Transitions.SYSTEM_ACTOR, note);
+            BatchRows.changeToCancelled(tx, row, Transitions.SYSTEM_ACTOR, note);
             return TransactionResult.commit(true);
         });
     }
@@ -101,8 +109,8 @@ public final class BatchRunner {
      * those batches, which takes seconds for 100,000. Returns whether any count has changed.
      */
     public boolean countUnpaidLines() {
-        List<BatchesRecord> counted = transactions.read(sql -> sql.selectFrom(BATCHES)
-                .where(BATCHES.NEEDS_COUNT.isTrue().or(BATCHES.ID.in(LinesOwedAgain.findBatches(sql))))
+        List<BatchesRecord> counted = transactions.read(tx -> tx.selectFrom(BATCHES)
+                .where(BATCHES.NEEDS_COUNT.isTrue().or(BATCHES.ID.in(LinesOwedAgain.findBatches(tx))))
                 .orderBy(BATCHES.ID.desc())
                 .fetch());
         return stepEach(counted, batch -> !BatchRows.hasLinesToSubmit(batch) && countUnpaidLines(batch));
@@ -114,8 +122,8 @@ public final class BatchRunner {
         if (mayChange == batch.getNeedsCount() && count.lines() == batch.getUnhandledLines()) {
             return false;
         }
-        return transactions.write(sql -> {
-            BatchesRecord row = Objects.requireNonNull(BatchRows.lock(sql, batch.getId()));
+        return transactions.write(tx -> {
+            BatchesRecord row = Objects.requireNonNull(BatchRows.lock(tx, batch.getId()));
             if (!Objects.equals(row.getHandledUntil(), batch.getHandledUntil())) {
                 return false;
             }
@@ -127,7 +135,7 @@ public final class BatchRunner {
     }
 
     private boolean stepEachBatch(Condition which, Predicate<BatchesRecord> step) {
-        List<BatchesRecord> open = transactions.read(sql -> sql.selectFrom(BATCHES.forceIndex("ix_batches_open"))
+        List<BatchesRecord> open = transactions.read(tx -> tx.selectFrom(BATCHES.forceIndex("ix_batches_open"))
                 .where(BATCHES.ENDED_AT.isNull(), which)
                 .and(DSL.or(
                         BATCHES.RUNNER.isNull(),
@@ -154,12 +162,12 @@ public final class BatchRunner {
     }
 
     private boolean advanceStartedBatch(BatchesRecord batch) {
-        if (transactions.read(sql -> sql.fetchValue(RecoveryMode.IS_ON))) {
+        if (transactions.read(tx -> tx.fetchValue(RecoveryMode.IS_ON))) {
             return false;
         }
-        boolean hasNewState = transactions.run(sql -> {
-            BatchesRecord row = Objects.requireNonNull(BatchRows.lock(sql, batch.getId()));
-            return new BatchStateMonitor(sql, row).applyDueChange()
+        boolean hasNewState = transactions.run(tx -> {
+            BatchesRecord row = Objects.requireNonNull(BatchRows.lock(tx, batch.getId()));
+            return new BatchStateMonitor(tx, row).applyDueChange()
                     ? TransactionResult.commit(true)
                     : TransactionResult.rollBack(false);
         });
@@ -167,16 +175,16 @@ public final class BatchRunner {
             return true;
         }
         if (batch.getState() == BatchState.CANCELLED) {
-            return BatchRefunds.cancel(transactions, batch.getId());
+            return BatchRefunds.cancel(transactions, cancellations, batch.getId());
         }
         return BatchRows.hasLinesToSubmit(batch)
                 && BatchRows.maySubmit(batch)
-                && new BatchAcceptance(transactions, intake, providers, batch).step();
+                && new BatchAcceptance(transactions, intake, paymentIntake, providers, batch).step();
     }
 
     // Called only after a step has made progress, so that a runner whose steps fail does not keep others from trying.
     private void takeLease(BatchesRecord batch) {
-        transactions.write(sql -> sql.update(BATCHES)
+        transactions.write(tx -> tx.update(BATCHES)
                 .set(BATCHES.RUNNER, runnerId)
                 .set(BATCHES.RUNNER_UNTIL, DatabaseClock.nowPlus(lease))
                 .where(BATCHES.ID.eq(batch.getId()))

@@ -1,4 +1,5 @@
 package dev.refundfence.engine.batch;
+import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.PROVIDER_CONTROLS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
@@ -13,7 +14,6 @@ import dev.refundfence.engine.types.BatchPauseReason;
 import dev.refundfence.engine.types.BatchState;
 import dev.refundfence.engine.types.WaitsFor;
 import java.time.Instant;
-import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,9 +24,9 @@ import tools.jackson.databind.node.ObjectNode;
  * The automatic state changes of a started batch. It pauses for a low balance or for its {@link BatchFailures}, resumes
  * after a top-up, and ends with its last refund.
  *
- * @param row the batch's row, locked in the transaction of {@code sql}
+ * @param row the batch's row, locked in the transaction of {@code tx}
  */
-record BatchStateMonitor(DSLContext sql, BatchesRecord row) {
+record BatchStateMonitor(Tx tx, BatchesRecord row) {
     private static final Logger LOG = LoggerFactory.getLogger(BatchStateMonitor.class);
 
     /** Makes the first state change that is due, and returns whether there was one. */
@@ -44,7 +44,7 @@ record BatchStateMonitor(DSLContext sql, BatchesRecord row) {
         }
 
         if (pause == BatchPauseReason.LOW_BALANCE && findProviderWithLowBalance(Instant.EPOCH) == null) {
-            BatchRows.changeState(sql, row, BatchState.RUNNING, Transitions.SYSTEM_ACTOR, null);
+            BatchRows.changeState(tx, row, BatchState.RUNNING, Transitions.SYSTEM_ACTOR, null);
             return true;
         }
         if (!BatchRows.maySubmit(row)) {
@@ -61,7 +61,7 @@ record BatchStateMonitor(DSLContext sql, BatchesRecord row) {
 
     /** A provider at which the merchant lacked the balance for one of the batch's refunds after {@code since}, with no top-up since. */
     private @Nullable String findProviderWithLowBalance(Instant since) {
-        return sql.select(REFUND_JOBS.PROVIDER)
+        return tx.select(REFUND_JOBS.PROVIDER)
                 .from(BatchRefunds.BY_STATUS)
                 .leftJoin(PROVIDER_CONTROLS)
                 .on(PROVIDER_CONTROLS.PROVIDER.eq(REFUND_JOBS.PROVIDER))
@@ -82,9 +82,9 @@ record BatchStateMonitor(DSLContext sql, BatchesRecord row) {
         if (!BatchRows.hasLinesToSubmit(row)) {
             return false;
         }
-        var failures = new BatchFailures(sql, row);
+        var failures = new BatchFailures(tx, row);
         // The trial first: a failure that is stored between the two reads must not let it pass.
-        boolean endsTrial = row.getOnTrial() && !failures.isTrialUndecided(DatabaseClock.read(sql));
+        boolean endsTrial = row.getOnTrial() && !failures.isTrialUndecided(DatabaseClock.read(tx));
         String cause = failures.findCauseToPause().orElse(null);
         if (cause == null && !endsTrial) {
             return false;
@@ -94,23 +94,22 @@ record BatchStateMonitor(DSLContext sql, BatchesRecord row) {
     }
 
     private boolean pause(BatchPauseReason pause, @Nullable String note) {
-        BatchRows.changeToPaused(sql, row, pause, Transitions.SYSTEM_ACTOR, note);
-        Transactions.afterCommit(
-                sql, () -> LOG.warn("batch_paused: batch {} was paused automatically: {}", row.getId(), pause.word()));
+        BatchRows.changeToPaused(tx, row, pause, Transitions.SYSTEM_ACTOR, note);
+        tx.afterCommit(() -> LOG.warn("batch_paused: batch {} was paused automatically: {}", row.getId(), pause.word()));
         return true;
     }
 
     private boolean areAllLinesFinal() {
         return !BatchRows.hasLinesToSubmit(row)
-                && !sql.fetchExists(BatchRefunds.BY_STATUS, BatchRefunds.isOpen(row.getId()));
+                && !tx.fetchExists(BatchRefunds.BY_STATUS, BatchRefunds.isOpen(row.getId()));
     }
 
     private void endAndPublishEvent() {
-        row.setEndedAt(DatabaseClock.read(sql));
+        row.setEndedAt(DatabaseClock.read(tx));
         if (row.getState() == BatchState.CANCELLED) {
             row.update();
         } else {
-            BatchRows.changeState(sql, row, BatchState.FINISHED, Transitions.SYSTEM_ACTOR, null);
+            BatchRows.changeState(tx, row, BatchState.FINISHED, Transitions.SYSTEM_ACTOR, null);
         }
         ObjectNode event = JsonNodeFactory.instance.objectNode();
         event.put("batch_id", row.getId());
@@ -118,9 +117,9 @@ record BatchStateMonitor(DSLContext sql, BatchesRecord row) {
         event.put("state", row.getState().word());
         event.put("lines", row.getLineCount());
         ObjectNode outcomes = event.putObject("outcomes");
-        BatchReports.progress(sql, row).lines().forEach((outcome, lines) -> outcomes.put(outcome.word(), lines));
+        BatchReports.progress(tx, row).lines().forEach((outcome, lines) -> outcomes.put(outcome.word(), lines));
         event.put("created_at", row.getCreatedAt().toString());
         event.put("ended_at", row.getEndedAt().toString());
-        OutboxWriter.publishBatch(sql, "batch.finished", row.getCaller(), event, row.getEndedAt());
+        OutboxWriter.publishBatch(tx, "batch.finished", row.getCaller(), event, row.getEndedAt());
     }
 }

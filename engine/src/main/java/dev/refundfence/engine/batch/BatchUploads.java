@@ -1,4 +1,5 @@
 package dev.refundfence.engine.batch;
+import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.BATCHES;
 import static dev.refundfence.engine.schema.Tables.BATCH_LINES;
@@ -27,7 +28,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -71,8 +71,8 @@ public record BatchUploads(Transactions transactions) {
         if (earlier.isPresent() && !releaseFileHash(earlier.get().batch().id())) {
             return earlier.get();
         }
-        long id = transactions.write(sql -> {
-            BatchesRecord row = newRow(sql, file);
+        long id = transactions.write(tx -> {
+            BatchesRecord row = newRow(tx, file);
             row.insert();
             return row.getId();
         });
@@ -97,10 +97,10 @@ public record BatchUploads(Transactions transactions) {
      * new preview, not the old rejections.
      */
     private boolean releaseFileHash(long id) {
-        return transactions.write(sql -> {
-            BatchesRecord row = Objects.requireNonNull(BatchRows.lock(sql, id));
+        return transactions.write(tx -> {
+            BatchesRecord row = Objects.requireNonNull(BatchRows.lock(tx, id));
             Map<LineResult.Outcome, Integer> outcomes =
-                    BatchReports.progress(sql, row).lines();
+                    BatchReports.progress(tx, row).lines();
             boolean hasUnpaidLines = Stream.of(
                             LineResult.Outcome.REJECTED, LineResult.Outcome.FAILED, LineResult.Outcome.CANCELLED)
                     .anyMatch(outcome -> outcomes.getOrDefault(outcome, 0) > 0);
@@ -110,7 +110,7 @@ public record BatchUploads(Transactions transactions) {
             }
 
             if (isEmptyPreview) {
-                BatchRows.changeToCancelled(sql, row, Transitions.SYSTEM_ACTOR, "the same file was uploaded again");
+                BatchRows.changeToCancelled(tx, row, Transitions.SYSTEM_ACTOR, "the same file was uploaded again");
             } else {
                 row.setSha256(null);
                 row.update();
@@ -121,14 +121,14 @@ public record BatchUploads(Transactions transactions) {
 
     private Optional<Uploaded> findByFileHash(Caller caller, String sha256) {
         return transactions
-                .read(sql -> sql.fetchOptional(BATCHES, BATCHES.CALLER.eq(caller.value()), BATCHES.SHA256.eq(sha256)))
+                .read(tx -> tx.fetchOptional(BATCHES, BATCHES.CALLER.eq(caller.value()), BATCHES.SHA256.eq(sha256)))
                 .map(first -> new Uploaded(Batch.of(first), false));
     }
 
     /** A batch without lines, not inserted yet. */
-    static BatchesRecord newRow(DSLContext sql, FileInfo file) {
-        Instant now = DatabaseClock.read(sql);
-        BatchesRecord row = sql.newRecord(BATCHES);
+    static BatchesRecord newRow(Tx tx, FileInfo file) {
+        Instant now = DatabaseClock.read(tx);
+        BatchesRecord row = tx.newRecord(BATCHES);
         row.setCaller(file.caller().value());
         row.setName(Truncate.text(file.name(), MAX_NAME_LENGTH));
         row.setUploadedBy(file.operator());
@@ -203,31 +203,31 @@ public record BatchUploads(Transactions transactions) {
 
     /** Returns the number of lines that are stored now. */
     private int appendLines(long id, int stored, List<BatchLinesRecord> chunk) {
-        return transactions.write(sql -> {
-            BatchesRecord row = lockIntactUpload(sql, id, stored);
-            Inserts.all(sql, chunk);
+        return transactions.write(tx -> {
+            BatchesRecord row = lockIntactUpload(tx, id, stored);
+            Inserts.all(tx, chunk);
             row.setLineCount(stored + chunk.size());
-            row.setChangedAt(DatabaseClock.read(sql));
+            row.setChangedAt(DatabaseClock.read(tx));
             row.update();
             return row.getLineCount();
         });
     }
 
     private Uploaded finishUpload(long id, int stored, String sha256) {
-        return transactions.write(sql -> {
-            BatchesRecord row = lockIntactUpload(sql, id, stored);
+        return transactions.write(tx -> {
+            BatchesRecord row = lockIntactUpload(tx, id, stored);
             row.setSha256(sha256);
-            BatchRows.changeState(sql, row, BatchState.CHECKING, row.getChangedBy(), null);
+            BatchRows.changeState(tx, row, BatchState.CHECKING, row.getChangedBy(), null);
             if (row.getUploadedBy() != null) {
-                Batches.auditIfByOperator(sql, row, row.getUploadedBy(), OperatorActions.Kind.UPLOAD_BATCH, null);
+                Batches.auditIfByOperator(tx, row, row.getUploadedBy(), OperatorActions.Kind.UPLOAD_BATCH, null);
             }
             return new Uploaded(Batch.of(row), true);
         });
     }
 
     // Throws if lines are missing: the database has lost a chunk, or the runner has begun to delete a stalled upload.
-    private static BatchesRecord lockIntactUpload(DSLContext sql, long id, int stored) {
-        BatchesRecord row = BatchRows.lock(sql, id);
+    private static BatchesRecord lockIntactUpload(Tx tx, long id, int stored) {
+        BatchesRecord row = BatchRows.lock(tx, id);
         if (row == null || row.getState() != BatchState.UPLOADING || row.getLineCount() != stored) {
             throw new IllegalStateException(
                     "upload " + id + " is incomplete, so none of its lines will be refunded; upload the file again");
@@ -237,14 +237,14 @@ public record BatchUploads(Transactions transactions) {
 
     /** Deletes a chunk of an upload that has been unfinished for an hour. Returns whether lines are left to delete. */
     boolean deleteChunkIfAbandoned(long id) {
-        return transactions.write(sql -> {
-            BatchesRecord row = BatchRows.lock(sql, id);
-            Instant now = DatabaseClock.read(sql);
+        return transactions.write(tx -> {
+            BatchesRecord row = BatchRows.lock(tx, id);
+            Instant now = DatabaseClock.read(tx);
             if (row == null || !isAbandoned(row, now)) {
                 return false;
             }
             int left = Math.max(0, row.getLineCount() - LINES_PER_CHUNK);
-            sql.deleteFrom(BATCH_LINES)
+            tx.deleteFrom(BATCH_LINES)
                     .where(BATCH_LINES.BATCH_ID.eq(id), BATCH_LINES.LINE.gt(left))
                     .execute();
             if (left == 0) {

@@ -1,4 +1,6 @@
 package dev.refundfence.engine.batch;
+import dev.refundfence.engine.db.Tx;
+import dev.refundfence.engine.intake.Cancellations;
 
 import static dev.refundfence.engine.schema.Tables.BATCHES;
 import static dev.refundfence.engine.schema.Tables.BATCH_VERDICTS;
@@ -22,7 +24,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jooq.Condition;
-import org.jooq.DSLContext;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * Finds batches, and runs the commands that operators and callers give for them. Each command is idempotent, even after a
  * {@link CommitUnknownException}. Thread-safe.
  */
-public record Batches(Transactions transactions, OperatorPermissions permissions) {
+public record Batches(Transactions transactions, Cancellations cancellations, OperatorPermissions permissions) {
     private static final String NOT_CONFIRMED_MESSAGE =
             "this line has a warning that was not confirmed when the batch was started;"
                     + " if the refund is owed, check the batch again and confirm the warning";
@@ -79,7 +80,7 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
     /** Empty if there is no such batch. The batch may be any caller's, so check that before showing it to a caller. */
     public Optional<Batch> find(long id) {
         return transactions
-                .read(sql -> sql.fetchOptional(BATCHES, BATCHES.ID.eq(id), UPLOAD_IS_COMPLETE))
+                .read(tx -> tx.fetchOptional(BATCHES, BATCHES.ID.eq(id), UPLOAD_IS_COMPLETE))
                 .filter(row -> VisibleCallers.isVisible(row.getCaller()))
                 .map(Batch::of);
     }
@@ -114,7 +115,7 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
     }
 
     private List<Batch> list(Condition which, int limit) {
-        return transactions.read(sql -> sql.selectFrom(BATCHES)
+        return transactions.read(tx -> tx.selectFrom(BATCHES)
                 .where(which, UPLOAD_IS_COMPLETE, VisibleCallers.condition(BATCHES.CALLER))
                 .orderBy(BATCHES.ID.desc())
                 .limit(limit)
@@ -129,7 +130,7 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
      * @param confirmed the warnings that the actor confirms. A line with any other warning is rejected, and goes to the inbox
      */
     public CommandResult start(long id, Actor actor, String digest, Set<LineWarning> confirmed) {
-        return runCommand(id, actor, (sql, row) -> {
+        return runCommand(id, actor, (tx, row) -> {
             String operator = actor.operator();
             if (operator != null && !permissions.hasRole(operator, OperatorPermissions.Role.APPROVER)) {
                 return reject(RejectionReason.NOT_ALLOWED, "approving a batch requires the approver role");
@@ -166,25 +167,25 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
                                 + " uploaded this batch, but is no longer a reviewer;"
                                 + " cancel the batch, and have a current reviewer upload the file again if it is correct");
             }
-            rejectUnconfirmedLines(sql, row, confirmed);
+            rejectUnconfirmedLines(tx, row, confirmed);
             row.setNeedsCount(true);
             row.setApprovedBy(operator);
-            row.setStartedAt(DatabaseClock.read(sql));
+            row.setStartedAt(DatabaseClock.read(tx));
             row.setOnTrial(BatchRows.countPayableLines(row) > BatchFailures.TRIAL_LINES);
-            BatchRows.changeState(sql, row, BatchState.RUNNING, actor.name(), null);
-            auditIfByOperator(sql, row, operator, OperatorActions.Kind.APPROVE_BATCH, null);
+            BatchRows.changeState(tx, row, BatchState.RUNNING, actor.name(), null);
+            auditIfByOperator(tx, row, operator, OperatorActions.Kind.APPROVE_BATCH, null);
             return null;
         });
     }
 
-    private static void rejectUnconfirmedLines(DSLContext sql, BatchesRecord row, Set<LineWarning> confirmed) {
+    private static void rejectUnconfirmedLines(Tx tx, BatchesRecord row, Set<LineWarning> confirmed) {
         List<BatchReports.Total> totals = BatchRows.totals(row);
         List<String> unconfirmed = totals.stream()
                 .flatMap(total -> total.warned().stream())
                 .filter(lines -> !confirmed.containsAll(lines.warnings()))
                 .map(lines -> LineWarning.join(lines.warnings()))
                 .toList();
-        sql.update(BATCH_VERDICTS)
+        tx.update(BATCH_VERDICTS)
                 .set(BATCH_VERDICTS.VERDICT, LineVerdict.REJECTED)
                 .set(BATCH_VERDICTS.CODE, LineResult.NOT_CONFIRMED)
                 .set(BATCH_VERDICTS.MESSAGE, NOT_CONFIRMED_MESSAGE)
@@ -201,40 +202,40 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
 
     /** Pauses a started batch: it submits no further line. Its {@linkplain BatchReports#countOpenRefunds open refunds} can still be paid. */
     public CommandResult pause(long id, Actor actor) {
-        return runCommandInAnyMode(id, actor, (sql, row) -> {
+        return runCommandInAnyMode(id, actor, (tx, row) -> {
             if (!isRunningOrPaused(row)) {
                 return wrongState(row, "paused");
             }
             BatchPauseReason pause = actor.operator() == null ? BatchPauseReason.CALLER : BatchPauseReason.OPERATOR;
             // A caller must not replace a pause that only an operator can end, or it could then resume the batch.
             if (row.getPause() != pause && (actor.operator() != null || !onlyOperatorMayResume(row))) {
-                BatchRows.changeToPaused(sql, row, pause, actor.name(), null);
-                auditIfByOperator(sql, row, actor.operator(), OperatorActions.Kind.PAUSE_BATCH, null);
+                BatchRows.changeToPaused(tx, row, pause, actor.name(), null);
+                auditIfByOperator(tx, row, actor.operator(), OperatorActions.Kind.PAUSE_BATCH, null);
             }
             return null;
         });
     }
 
     /** Pauses every started batch, so that only an operator can resume it. {@code note} says why. */
-    public static void pauseAll(DSLContext sql, String operator, String note) {
-        sql.selectFrom(BATCHES)
+    public static void pauseAll(Tx tx, String operator, String note) {
+        tx.selectFrom(BATCHES)
                 .where(BATCHES.ENDED_AT.isNull(), BATCHES.STATE.in(BatchState.RUNNING, BatchState.PAUSED))
                 .forUpdate()
                 .fetch()
-                .forEach(row -> BatchRows.changeToPaused(sql, row, BatchPauseReason.OPERATOR, operator, note));
+                .forEach(row -> BatchRows.changeToPaused(tx, row, BatchPauseReason.OPERATOR, operator, note));
     }
 
     /** Ends a pause. The batch pauses again if another send is rejected for a low balance, or the daily limit is still reached. */
     public CommandResult resume(long id, Actor actor) {
-        return runCommand(id, actor, (sql, row) -> {
+        return runCommand(id, actor, (tx, row) -> {
             if (row.getState() != BatchState.PAUSED) {
                 return isRunningOrPaused(row) ? null : wrongState(row, "resumed");
             }
             if (actor.operator() == null && onlyOperatorMayResume(row)) {
                 return reject(RejectionReason.NOT_ALLOWED, "only an operator can resume this batch");
             }
-            BatchRows.changeState(sql, row, BatchState.RUNNING, actor.name(), null);
-            auditIfByOperator(sql, row, actor.operator(), OperatorActions.Kind.RESUME_BATCH, null);
+            BatchRows.changeState(tx, row, BatchState.RUNNING, actor.name(), null);
+            auditIfByOperator(tx, row, actor.operator(), OperatorActions.Kind.RESUME_BATCH, null);
             return null;
         });
     }
@@ -244,17 +245,17 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
      * paid are cancelled. {@link BatchRunner} keeps trying to cancel the others until all have ended.
      */
     public CommandResult cancel(long id, Actor actor, @Nullable String reason) {
-        CommandResult result = runCommand(id, actor, (sql, row) -> switch (row.getState()) {
+        CommandResult result = runCommand(id, actor, (tx, row) -> switch (row.getState()) {
             case UPLOADING, FINISHED -> wrongState(row, "cancelled");
             case CANCELLED -> null;
             case CHECKING, CHECKED, RUNNING, PAUSED -> {
-                BatchRows.changeToCancelled(sql, row, actor.name(), reason);
-                auditIfByOperator(sql, row, actor.operator(), OperatorActions.Kind.CANCEL_BATCH, reason);
+                BatchRows.changeToCancelled(tx, row, actor.name(), reason);
+                auditIfByOperator(tx, row, actor.operator(), OperatorActions.Kind.CANCEL_BATCH, reason);
                 yield null;
             }
         });
         if (result instanceof CommandResult.Done) {
-            BatchRefunds.cancel(transactions, id);
+            BatchRefunds.cancel(transactions, cancellations, id);
         }
         return result;
     }
@@ -269,7 +270,7 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
         if (operator != null && !permissions.hasRole(operator, OperatorPermissions.Role.REVIEWER)) {
             return reject(RejectionReason.NOT_ALLOWED, "checking a batch again requires the reviewer role");
         }
-        return runCommand(id, actor, (sql, row) -> {
+        return runCommand(id, actor, (tx, row) -> {
             if (operator == null && row.getUploadedBy() != null) {
                 return reject(
                         RejectionReason.NOT_ALLOWED,
@@ -280,13 +281,13 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
                         RejectionReason.WRONG_STATE,
                         "some lines have not been checked or submitted yet; wait for them before you check the batch again");
             }
-            BatchesRecord earlier = Rechecks.findLast(sql, row);
+            BatchesRecord earlier = Rechecks.findLast(tx, row);
             if (earlier != null && (earlier.getStartedAt() == null || row.getUnhandledLines() == 0)) {
                 return new CommandResult.Done(Batch.of(earlier));
             }
 
-            auditIfByOperator(sql, row, operator, OperatorActions.Kind.CHECK_BATCH_AGAIN, null);
-            return new CommandResult.Done(Batch.of(Rechecks.insert(sql, row, actor)));
+            auditIfByOperator(tx, row, operator, OperatorActions.Kind.CHECK_BATCH_AGAIN, null);
+            return new CommandResult.Done(Batch.of(Rechecks.insert(tx, row, actor)));
         });
     }
 
@@ -299,10 +300,10 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
      */
     public CommandResult markHandled(long id, String operator, int seenLines, String reason) {
         UnpaidLines.Count count = transactions
-                .read(sql -> sql.fetchOptional(BATCHES, BATCHES.ID.eq(id), BATCHES.UNHANDLED_LINES.gt(0)))
+                .read(tx -> tx.fetchOptional(BATCHES, BATCHES.ID.eq(id), BATCHES.UNHANDLED_LINES.gt(0)))
                 .map(row -> new UnpaidLines(transactions, row).count())
                 .orElse(null);
-        return runCommand(id, Actor.operator(operator), (sql, row) -> {
+        return runCommand(id, Actor.operator(operator), (tx, row) -> {
             if (count == null || row.getUnhandledLines() == 0) {
                 return null;
             }
@@ -316,7 +317,7 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
             row.setUnhandledLines(0);
             row.setHandledUntil(count.lastEndedAt());
             row.update();
-            auditIfByOperator(sql, row, operator, OperatorActions.Kind.HANDLE_BATCH, reason);
+            auditIfByOperator(tx, row, operator, OperatorActions.Kind.HANDLE_BATCH, reason);
             return null;
         });
     }
@@ -327,14 +328,14 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
          * committed too.
          */
         @Nullable
-        CommandResult apply(DSLContext sql, BatchesRecord row);
+        CommandResult apply(Tx tx, BatchesRecord row);
     }
 
     /** Runs a command that is rejected in recovery mode, with a {@link RecoveryModeException}. */
     private CommandResult runCommand(long id, Actor actor, Command command) {
-        return runCommandInAnyMode(id, actor, (sql, row) -> {
-            RecoveryMode.requireOff(sql);
-            return command.apply(sql, row);
+        return runCommandInAnyMode(id, actor, (tx, row) -> {
+            RecoveryMode.requireOff(tx);
+            return command.apply(tx, row);
         });
     }
 
@@ -342,14 +343,14 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
         if (actor.operator() != null && !permissions.mayReject(actor.operator())) {
             return reject(RejectionReason.NOT_ALLOWED, "changing a batch requires the reviewer or approver role");
         }
-        return transactions.write(sql -> {
-            BatchesRecord row = BatchRows.lock(sql, id);
+        return transactions.write(tx -> {
+            BatchesRecord row = BatchRows.lock(tx, id);
             if (row == null
                     || !VisibleCallers.isVisible(row.getCaller())
                     || (actor.operator() == null && !new Caller(row.getCaller()).equals(actor.caller()))) {
                 return reject(RejectionReason.NOT_FOUND, "there is no batch " + id);
             }
-            CommandResult result = command.apply(sql, row);
+            CommandResult result = command.apply(tx, row);
             return result == null ? new CommandResult.Done(Batch.of(row)) : result;
         });
     }
@@ -375,7 +376,7 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
 
     /** Does nothing if {@code operator} is null, because callers' commands are not written to the audit log. */
     static void auditIfByOperator(
-            DSLContext sql,
+            Tx tx,
             BatchesRecord row,
             @Nullable String operator,
             OperatorActions.Kind kind,
@@ -386,7 +387,7 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
                             .map(total -> ", " + total.amount() + " at " + total.provider())
                             .collect(Collectors.joining())
                     + (row.getConfirmedWarnings().isEmpty() ? "" : ", confirmed " + row.getConfirmedWarnings());
-            OperatorActions.record(sql, new OperatorActions.Action(operator, kind, null, detail, reason));
+            OperatorActions.record(tx, new OperatorActions.Action(operator, kind, null, detail, reason));
         }
     }
 }

@@ -1,4 +1,5 @@
 package dev.refundfence.engine.batch;
+import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.BATCH_LINES;
 import static dev.refundfence.engine.schema.Tables.BATCH_VERDICTS;
@@ -13,7 +14,6 @@ import dev.refundfence.engine.types.LineVerdict;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jooq.Condition;
-import org.jooq.DSLContext;
 import org.jooq.Records;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
@@ -22,15 +22,15 @@ import org.jspecify.annotations.Nullable;
 record CheckedLine(BatchLinesRecord uploaded, BatchVerdictsRecord checked) {
 
     /** The first lines that wait for this provider, at most {@code limit}, in the file's order. */
-    static List<CheckedLine> readWaiting(DSLContext sql, long batchId, String provider, int limit) {
-        return read(sql, "ix_batch_verdicts_waiting", batchId, BATCH_VERDICTS.WAITING_AT.eq(provider), limit);
+    static List<CheckedLine> readWaiting(Tx tx, long batchId, String provider, int limit) {
+        return read(tx, "ix_batch_verdicts_waiting", batchId, BATCH_VERDICTS.WAITING_AT.eq(provider), limit);
     }
 
     /** At most {@code limit} lines after {@code afterLine}, in the file's order. A null verdict selects all. */
     static List<CheckedLine> readPage(
-            DSLContext sql, long batchId, @Nullable LineVerdict verdict, int afterLine, int limit) {
+            Tx tx, long batchId, @Nullable LineVerdict verdict, int afterLine, int limit) {
         return read(
-                sql,
+                tx,
                 verdict == null ? "PRIMARY" : "ix_batch_verdicts_verdict",
                 batchId,
                 BATCH_VERDICTS
@@ -41,25 +41,25 @@ record CheckedLine(BatchLinesRecord uploaded, BatchVerdictsRecord checked) {
     }
 
     /** As {@link #readPage}, for the payable lines that have this warning. */
-    static List<CheckedLine> readWarned(DSLContext sql, long batchId, LineWarning warning, int afterLine, int limit) {
+    static List<CheckedLine> readWarned(Tx tx, long batchId, LineWarning warning, int afterLine, int limit) {
         Condition which = DSL.and(
                 BATCH_VERDICTS.VERDICT.eq(LineVerdict.NEEDS_CONFIRMATION),
                 BATCH_VERDICTS.LINE.gt(afterLine),
                 DSL.condition("FIND_IN_SET({0}, {1}) > 0", DSL.val(warning.word()), BATCH_VERDICTS.WARNINGS));
-        return read(sql, "ix_batch_verdicts_verdict", batchId, which, limit);
+        return read(tx, "ix_batch_verdicts_verdict", batchId, which, limit);
     }
 
     /** As {@link #readPage}, for the withdrawn lines. A line that was already a refund when it was withdrawn keeps its verdict. */
-    static List<CheckedLine> readWithdrawn(DSLContext sql, long batchId, int afterLine, int limit) {
+    static List<CheckedLine> readWithdrawn(Tx tx, long batchId, int afterLine, int limit) {
         Condition hasWithdrawnRefund = BATCH_VERDICTS.REFUND_KEY.in(DSL.select(REFUND_JOBS.OPERATION_KEY)
                 .from(BatchRefunds.BY_STATUS)
                 .where(REFUND_JOBS.BATCH_ID.eq(batchId), REFUND_JOBS.BATCH_STATUS.eq(BatchRefunds.WITHDRAWN)));
         Condition isWithdrawn = BATCH_VERDICTS.VERDICT.eq(LineVerdict.WITHDRAWN).or(hasWithdrawnRefund);
-        return read(sql, "PRIMARY", batchId, BATCH_VERDICTS.LINE.gt(afterLine).and(isWithdrawn), limit);
+        return read(tx, "PRIMARY", batchId, BATCH_VERDICTS.LINE.gt(afterLine).and(isWithdrawn), limit);
     }
 
-    private static List<CheckedLine> read(DSLContext sql, String index, long batchId, Condition which, int limit) {
-        return sql.select(BATCH_LINES, BATCH_VERDICTS)
+    private static List<CheckedLine> read(Tx tx, String index, long batchId, Condition which, int limit) {
+        return tx.select(BATCH_LINES, BATCH_VERDICTS)
                 .from(BATCH_VERDICTS.forceIndex(index))
                 .straightJoin(BATCH_LINES)
                 .on(BATCH_LINES.BATCH_ID.eq(BATCH_VERDICTS.BATCH_ID), BATCH_LINES.LINE.eq(BATCH_VERDICTS.LINE))
@@ -70,8 +70,8 @@ record CheckedLine(BatchLinesRecord uploaded, BatchVerdictsRecord checked) {
     }
 
     /** Takes the line out of its queue. Returns false if another runner has done so. */
-    boolean stopWaiting(DSLContext sql) {
-        return sql.update(BATCH_VERDICTS)
+    boolean stopWaiting(Tx tx) {
+        return tx.update(BATCH_VERDICTS)
                         .setNull(BATCH_VERDICTS.WAITING_AT)
                         .where(isThisLine(), BATCH_VERDICTS.WAITING_AT.isNotNull())
                         .execute()
@@ -79,25 +79,25 @@ record CheckedLine(BatchLinesRecord uploaded, BatchVerdictsRecord checked) {
     }
 
     /** The payment may have been registered under another id since the check, such as pi_1 as order-7. */
-    void storePaymentId(DSLContext sql, String storedId) {
+    void storePaymentId(Tx tx, String storedId) {
         checked.setPaymentId(storedId);
-        sql.update(BATCH_VERDICTS)
+        tx.update(BATCH_VERDICTS)
                 .set(BATCH_VERDICTS.PAYMENT_ID, storedId)
                 .where(isThisLine())
                 .execute();
     }
 
-    void storeKnown(DSLContext sql) {
-        sql.update(BATCH_VERDICTS)
+    void storeKnown(Tx tx) {
+        tx.update(BATCH_VERDICTS)
                 .set(BATCH_VERDICTS.VERDICT, LineVerdict.KNOWN)
                 .where(isThisLine())
                 .execute();
     }
 
-    void storeRejected(DSLContext sql, String code, String message) {
+    void storeRejected(Tx tx, String code, String message) {
         var change = new BatchVerdictsRecord();
         markRejected(change, code, message);
-        sql.update(BATCH_VERDICTS).set(change).where(isThisLine()).execute();
+        tx.update(BATCH_VERDICTS).set(change).where(isThisLine()).execute();
     }
 
     private Condition isThisLine() {

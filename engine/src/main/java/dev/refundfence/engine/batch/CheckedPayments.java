@@ -1,4 +1,5 @@
 package dev.refundfence.engine.batch;
+import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.BATCH_VERDICTS;
 import static dev.refundfence.engine.schema.Tables.PAYMENTS;
@@ -27,7 +28,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jooq.Condition;
-import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
@@ -171,7 +171,7 @@ final class CheckedPayments implements KnownPayments {
     /** Reads a registered payment again, after its records have changed. */
     ProjectedPayment reload(ProjectedPayment stale) {
         ProjectedPayment entry = transactions
-                .read(sql -> readPaymentsAfterEarlierLines(sql, Set.of(stale.row.getPaymentId())))
+                .read(tx -> readPaymentsAfterEarlierLines(tx, Set.of(stale.row.getPaymentId())))
                 .getFirst();
         entry.earlierLinesMinor = stale.earlierLinesMinor;
         put(entry);
@@ -189,28 +189,28 @@ final class CheckedPayments implements KnownPayments {
 
     void load(List<String> paymentIds, List<String> providerPaymentIds) {
         Set<String> ids = new HashSet<>(paymentIds);
-        List<ProjectedPayment> entries = transactions.read(sql -> {
-            ids.addAll(sql.fetchValues(PAYMENTS.PAYMENT_ID, PaymentTables.hasSecondId(caller, paymentIds)));
-            for (PaymentsRecord row : sql.fetch(PAYMENTS, PAYMENTS.PROVIDER_PAYMENT_ID.in(providerPaymentIds))) {
+        List<ProjectedPayment> entries = transactions.read(tx -> {
+            ids.addAll(tx.fetchValues(PAYMENTS.PAYMENT_ID, PaymentTables.hasSecondId(caller, paymentIds)));
+            for (PaymentsRecord row : tx.fetch(PAYMENTS, PAYMENTS.PROVIDER_PAYMENT_ID.in(providerPaymentIds))) {
                 if (row.getCaller().equals(caller)) {
                     ids.add(row.getPaymentId());
                 } else {
                     byProviderPayment.put(PaymentTables.providerRef(row), new ProjectedPayment(row, null));
                 }
             }
-            ids.addAll(sql.selectDistinct(BATCH_VERDICTS.PAYMENT_ID)
+            ids.addAll(tx.selectDistinct(BATCH_VERDICTS.PAYMENT_ID)
                     .from(BATCH_VERDICTS.forceIndex("ix_batch_verdicts_provider_payment"))
                     .where(isPayableLineOfThisBatch(), BATCH_VERDICTS.PROVIDER_PAYMENT_ID.in(providerPaymentIds))
                     .fetch(BATCH_VERDICTS.PAYMENT_ID));
             ids.removeAll(loadedPaymentIds);
 
-            loadEarlierLines(sql, ids);
-            List<ProjectedPayment> found = readPaymentsAfterEarlierLines(sql, ids);
+            loadEarlierLines(tx, ids);
+            List<ProjectedPayment> found = readPaymentsAfterEarlierLines(tx, ids);
 
             Set<String> allIds = new HashSet<>(ids);
             found.stream().flatMap(CheckedPayments::idsInLines).forEach(allIds::add);
             allIds.addAll(providerPaymentIds);
-            WithdrawnLines.read(sql, caller, allIds).forEach(this::noteWithdrawn);
+            WithdrawnLines.read(tx, caller, allIds).forEach(this::noteWithdrawn);
             return found;
         });
         entries.forEach(this::put);
@@ -218,16 +218,16 @@ final class CheckedPayments implements KnownPayments {
         loadedProviderIds.addAll(providerPaymentIds);
     }
 
-    private void loadEarlierLines(DSLContext sql, Set<String> ids) {
-        sql.selectDistinct(BATCH_VERDICTS.PAYMENT_ID, BATCH_VERDICTS.AMOUNT_MINOR, BATCH_VERDICTS.WARNINGS)
+    private void loadEarlierLines(Tx tx, Set<String> ids) {
+        tx.selectDistinct(BATCH_VERDICTS.PAYMENT_ID, BATCH_VERDICTS.AMOUNT_MINOR, BATCH_VERDICTS.WARNINGS)
                 .from(BATCH_VERDICTS.forceIndex("ix_batch_verdicts_payment"))
                 .where(isPayableLineOfThisBatch(), BATCH_VERDICTS.PAYMENT_ID.in(ids))
                 .forEach(line -> noteLine(line.value1(), line.value2(), LineWarning.split(line.value3())));
     }
 
-    private List<ProjectedPayment> readPaymentsAfterEarlierLines(DSLContext sql, Set<String> ids) {
-        List<PaymentsRecord> rows = PaymentTables.findAll(sql, caller, ids);
-        Map<String, CompleteBooks> books = rows.isEmpty() ? Map.of() : PaymentTables.readBooks(sql, caller, rows);
+    private List<ProjectedPayment> readPaymentsAfterEarlierLines(Tx tx, Set<String> ids) {
+        List<PaymentsRecord> rows = PaymentTables.findAll(tx, caller, ids);
+        Map<String, CompleteBooks> books = rows.isEmpty() ? Map.of() : PaymentTables.readBooks(tx, caller, rows);
         Map<String, ProjectedPayment> entries = new HashMap<>();
         for (PaymentsRecord row : rows) {
             CompleteBooks seen = Objects.requireNonNull(books.get(row.getPaymentId()));
@@ -244,7 +244,7 @@ final class CheckedPayments implements KnownPayments {
                 BATCH_VERDICTS.SELLER,
                 BATCH_VERDICTS.CURRENCY);
         Field<BigDecimal> refundedByLines = DSL.sum(BATCH_VERDICTS.AMOUNT_MINOR);
-        sql.select(paymentColumns)
+        tx.select(paymentColumns)
                 .select(
                         DSL.coalesce(DSL.max(BATCH_VERDICTS.CAPTURED_MINOR), 0L).as(BATCH_VERDICTS.CAPTURED_MINOR),
                         refundedByLines)

@@ -1,4 +1,5 @@
 package dev.refundfence.engine.batch;
+import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.BATCHES;
 import static dev.refundfence.engine.schema.Tables.BATCH_LINES;
@@ -33,7 +34,6 @@ import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jooq.Condition;
-import org.jooq.DSLContext;
 import org.jooq.Record;
 import org.jooq.Records;
 import org.jooq.Table;
@@ -83,49 +83,49 @@ public record LineSearch(Transactions transactions) {
                 .map(id -> id.replaceFirst("^#", ""))
                 .flatMap(number -> Stream.of(number, "#" + number))
                 .toList();
-        return transactions.read(sql -> {
+        return transactions.read(tx -> {
             List<List<Position>> ranges = new ArrayList<>();
-            ranges.add(readRange(sql, "ix_batch_lines_order_number", BATCH_LINES.ORDER_NUMBER, orderNumbers));
-            ranges.add(readId(sql, "ix_batch_lines_key", BATCH_LINES.OPERATION_KEY, text, otherIds));
-            ranges.add(readId(sql, "ix_batch_verdicts_refund_key", BATCH_VERDICTS.REFUND_KEY, text, otherIds));
-            ranges.add(readId(sql, "ix_batch_verdicts_payment", BATCH_VERDICTS.PAYMENT_ID, text, otherIds));
+            ranges.add(readRange(tx, "ix_batch_lines_order_number", BATCH_LINES.ORDER_NUMBER, orderNumbers));
+            ranges.add(readId(tx, "ix_batch_lines_key", BATCH_LINES.OPERATION_KEY, text, otherIds));
+            ranges.add(readId(tx, "ix_batch_verdicts_refund_key", BATCH_VERDICTS.REFUND_KEY, text, otherIds));
+            ranges.add(readId(tx, "ix_batch_verdicts_payment", BATCH_VERDICTS.PAYMENT_ID, text, otherIds));
             ranges.add(readId(
-                    sql, "ix_batch_verdicts_provider_payment", BATCH_VERDICTS.PROVIDER_PAYMENT_ID, text, otherIds));
+                    tx, "ix_batch_verdicts_provider_payment", BATCH_VERDICTS.PROVIDER_PAYMENT_ID, text, otherIds));
             // In the index's order, so that the customer "Li" comes before "Lisa".
-            ranges.add(sql.select(BATCH_LINES.BATCH_ID, BATCH_LINES.LINE)
+            ranges.add(tx.select(BATCH_LINES.BATCH_ID, BATCH_LINES.LINE)
                     .from(BATCH_LINES.forceIndex("ix_batch_lines_customer"))
                     .where(BATCH_LINES.CUSTOMER.like(DSL.escape(text, '!') + "%", '!'))
                     .orderBy(BATCH_LINES.CUSTOMER)
                     .limit(MAX_INDEX_ENTRIES)
                     .fetch(Records.mapping(Position::new)));
-            return readMatches(sql, ranges, VisibleCallers.condition(BATCHES.CALLER));
+            return readMatches(tx, ranges, VisibleCallers.condition(BATCHES.CALLER));
         });
     }
 
     /** The lines of a registered payment. That includes lines that were checked while only the provider's id of it was known. */
     public Matches ofPayment(Caller caller, String paymentId) {
-        return transactions.read(sql -> {
-            List<String> providerIds = sql.select(PAYMENTS.PROVIDER_PAYMENT_ID)
+        return transactions.read(tx -> {
+            List<String> providerIds = tx.select(PAYMENTS.PROVIDER_PAYMENT_ID)
                     .from(PAYMENTS)
                     .where(PAYMENTS.CALLER.eq(caller.value()), PAYMENTS.PAYMENT_ID.eq(paymentId))
                     .fetch(PAYMENTS.PROVIDER_PAYMENT_ID);
             List<List<Position>> ranges = List.of(
-                    readRange(sql, "ix_batch_verdicts_payment", BATCH_VERDICTS.PAYMENT_ID, List.of(paymentId)),
+                    readRange(tx, "ix_batch_verdicts_payment", BATCH_VERDICTS.PAYMENT_ID, List.of(paymentId)),
                     readRange(
-                            sql,
+                            tx,
                             "ix_batch_verdicts_provider_payment",
                             BATCH_VERDICTS.PROVIDER_PAYMENT_ID,
                             providerIds));
             return readMatches(
-                    sql, ranges, BATCHES.CALLER.eq(caller.value()).and(VisibleCallers.condition(BATCHES.CALLER)));
+                    tx, ranges, BATCHES.CALLER.eq(caller.value()).and(VisibleCallers.condition(BATCHES.CALLER)));
         });
     }
 
     /** One line, also of a batch that has not been started. Empty if there is no such line, or it has not been checked yet. */
     public Optional<FoundLine> find(Position position) {
-        return transactions.read(sql -> sql.fetchOptional(
+        return transactions.read(tx -> tx.fetchOptional(
                         BATCHES, BATCHES.ID.eq(position.batchId()), VisibleCallers.condition(BATCHES.CALLER))
-                .flatMap(batch -> readLines(sql, List.of(position), Map.of(batch.getId(), batch)).stream()
+                .flatMap(batch -> readLines(tx, List.of(position), Map.of(batch.getId(), batch)).stream()
                         .findAny()));
     }
 
@@ -135,7 +135,7 @@ public record LineSearch(Transactions transactions) {
         List<String> keys =
                 refunds.stream().map(key -> key.operationKey().value()).toList();
         return transactions
-                .read(sql -> sql.select(
+                .read(tx -> tx.select(
                                 REFUND_JOBS.CALLER,
                                 REFUND_JOBS.OPERATION_KEY,
                                 BATCH_LINES.BATCH_ID,
@@ -162,20 +162,20 @@ public record LineSearch(Transactions transactions) {
     }
 
     private static List<Position> readId(
-            DSLContext sql, String index, TableField<?, String> column, String text, Set<String> otherIds) {
+            Tx tx, String index, TableField<?, String> column, String text, Set<String> otherIds) {
         Set<String> ids = new HashSet<>(otherIds);
         ids.add(text);
-        ids.addAll(CaseInsensitiveLookup.findIgnoringCase(sql, column, DSL.noCondition(), text));
-        return readRange(sql, index, column, ids);
+        ids.addAll(CaseInsensitiveLookup.findIgnoringCase(tx, column, DSL.noCondition(), text));
+        return readRange(tx, index, column, ids);
     }
 
     /** Reads the index backward. So if a payment has too many lines, those of the newest batch that are still waiting come first. */
     private static List<Position> readRange(
-            DSLContext sql, String index, TableField<?, String> column, Collection<String> values) {
+            Tx tx, String index, TableField<?, String> column, Collection<String> values) {
         Table<?> table = Objects.requireNonNull(column.getTable());
         var batchId = Objects.requireNonNull(table.field(BATCH_LINES.BATCH_ID));
         var line = Objects.requireNonNull(table.field(BATCH_LINES.LINE));
-        return sql.select(batchId, line)
+        return tx.select(batchId, line)
                 .from(table.forceIndex(index))
                 .where(column.in(values))
                 .orderBy(column.desc(), batchId.desc(), line.desc())
@@ -183,18 +183,18 @@ public record LineSearch(Transactions transactions) {
                 .fetch(Records.mapping(Position::new));
     }
 
-    private static Matches readMatches(DSLContext sql, List<List<Position>> ranges, Condition isWantedBatch) {
+    private static Matches readMatches(Tx tx, List<List<Position>> ranges, Condition isWantedBatch) {
         List<Position> candidates =
                 ranges.stream().flatMap(List::stream).distinct().toList();
         Set<Long> batchIds = candidates.stream().map(Position::batchId).collect(Collectors.toSet());
-        Map<Long, BatchesRecord> batches = sql.selectFrom(BATCHES.forceIndex("PRIMARY"))
+        Map<Long, BatchesRecord> batches = tx.selectFrom(BATCHES.forceIndex("PRIMARY"))
                 .where(BATCHES.ID.in(batchIds), BATCHES.STARTED_AT.isNotNull(), isWantedBatch)
                 .fetchMap(BATCHES.ID);
         List<Position> matches = candidates.stream()
                 .filter(position -> batches.containsKey(position.batchId()))
                 .toList();
         return new Matches(
-                withoutRepeats(readLines(sql, matches.stream().limit(MAX_LINES).toList(), batches)),
+                withoutRepeats(readLines(tx, matches.stream().limit(MAX_LINES).toList(), batches)),
                 matches.size() <= MAX_LINES && ranges.stream().allMatch(range -> range.size() < MAX_INDEX_ENTRIES));
     }
 
@@ -213,14 +213,14 @@ public record LineSearch(Transactions transactions) {
 
     /** {@code batches} has the batch of each position. */
     private static List<FoundLine> readLines(
-            DSLContext sql, List<Position> positions, Map<Long, BatchesRecord> batches) {
+            Tx tx, List<Position> positions, Map<Long, BatchesRecord> batches) {
         if (positions.isEmpty()) {
             return List.of();
         }
         Condition isWanted = DSL.or(positions.stream()
                 .map(it -> BATCH_VERDICTS.BATCH_ID.eq(it.batchId()).and(BATCH_VERDICTS.LINE.eq(it.line())))
                 .toList());
-        Map<String, List<Line>> linesByCaller = sql
+        Map<String, List<Line>> linesByCaller = tx
                 .select(BATCH_LINES, BATCH_VERDICTS)
                 .from(BATCH_VERDICTS.forceIndex("PRIMARY"))
                 .straightJoin(BATCH_LINES.forceIndex("PRIMARY"))
@@ -234,9 +234,9 @@ public record LineSearch(Transactions transactions) {
         List<FoundLine> found = new ArrayList<>();
         linesByCaller.forEach((caller, lines) -> {
             List<CheckedLine> rows = lines.stream().map(Line::row).toList();
-            Map<String, Listing> listings = readCurrentListings(sql, caller, rows);
+            Map<String, Listing> listings = readCurrentListings(tx, caller, rows);
             Map<String, SuccessorKeys.Latest> latest =
-                    SuccessorKeys.findLatest(sql, caller, CheckedLine.refundKeys(rows));
+                    SuccessorKeys.findLatest(tx, caller, CheckedLine.refundKeys(rows));
             for (Line line : lines) {
                 found.add(line.toFoundLine(
                         latest.get(line.row().refundKey()),
@@ -260,12 +260,12 @@ public record LineSearch(Transactions transactions) {
     }
 
     /** For the key of each of these lines, returns the line of a started batch that takes precedence for that key. */
-    private static Map<String, Listing> readCurrentListings(DSLContext sql, String caller, List<CheckedLine> lines) {
+    private static Map<String, Listing> readCurrentListings(Tx tx, String caller, List<CheckedLine> lines) {
         List<String> keys =
                 lines.stream().flatMap(line -> Stream.ofNullable(line.key())).toList();
         var isWaiting = DSL.field(BATCH_VERDICTS.WAITING_AT.isNotNull().and(BATCHES.STATE.ne(BatchState.CANCELLED)));
         Map<String, Listing> current = new HashMap<>();
-        for (Record row : sql.select(
+        for (Record row : tx.select(
                         BATCH_LINES.OPERATION_KEY,
                         BATCH_LINES.BATCH_ID,
                         BATCH_LINES.LINE,

@@ -1,4 +1,5 @@
 package dev.refundfence.engine.batch;
+import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.BATCHES;
 import static dev.refundfence.engine.schema.Tables.BATCH_VERDICTS;
@@ -12,7 +13,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jooq.impl.DSL;
 
@@ -28,8 +28,8 @@ final class LinesOwedAgain {
     private LinesOwedAgain() {}
 
     /** The ids of the started batches that have skipped a payment whose external money has recently come back. */
-    static List<Long> findBatches(DSLContext sql) {
-        return sql.selectDistinct(BATCHES.ID)
+    static List<Long> findBatches(Tx tx) {
+        return tx.selectDistinct(BATCHES.ID)
                 .from(OUTFLOWS.forceIndex("ix_outflows_reversed"))
                 .straightJoin(BATCH_VERDICTS.forceIndex("ix_batch_verdicts_payment"))
                 .on(BATCH_VERDICTS.PAYMENT_ID.eq(OUTFLOWS.PAYMENT_ID))
@@ -42,13 +42,13 @@ final class LinesOwedAgain {
     }
 
     /** By payment id, when external money last came back since the upload. Only for skipped lines whose payment has a balance again. */
-    static Map<String, Instant> read(DSLContext sql, BatchesRecord batch, List<CheckedLine> lines) {
+    static Map<String, Instant> read(Tx tx, BatchesRecord batch, List<CheckedLine> lines) {
         List<String> paymentIds = lines.stream()
                 .filter(line -> line.verdict() == LineVerdict.ALREADY_REFUNDED)
                 .map(line -> line.checked().getPaymentId())
                 .toList();
         Field<Instant> last = DSL.max(OUTFLOWS.REVERSED_AT);
-        return sql.select(OUTFLOWS.PAYMENT_ID, last)
+        return tx.select(OUTFLOWS.PAYMENT_ID, last)
                 .from(OUTFLOWS.forceIndex("ix_outflows_payment"))
                 .straightJoin(PAYMENTS)
                 .on(PAYMENTS.CALLER.eq(OUTFLOWS.CALLER), PAYMENTS.PAYMENT_ID.eq(OUTFLOWS.PAYMENT_ID))

@@ -1,4 +1,5 @@
 package dev.refundfence.engine.batch;
+import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.BATCHES;
 import static dev.refundfence.engine.schema.Tables.BATCH_LINES;
@@ -10,7 +11,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jooq.Condition;
-import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jooq.impl.DSL;
 
@@ -25,12 +25,12 @@ record NewerFiles(Map<String, List<String>> paymentsByKey, boolean isCheckedAgai
 
     static final NewerFiles NONE = new NewerFiles(Map.of(), false);
 
-    static NewerFiles read(DSLContext sql, BatchesRecord batch, List<CheckedLine> lines) {
+    static NewerFiles read(Tx tx, BatchesRecord batch, List<CheckedLine> lines) {
         Condition isNewer = BATCHES.CALLER
                 .eq(batch.getCaller())
                 .and(BATCHES.STARTED_AT.gt(Objects.requireNonNullElse(batch.getStartedAt(), batch.getCreatedAt())));
         Field<String> payment = DSL.coalesce(BATCH_VERDICTS.PROVIDER_PAYMENT_ID, DSL.inline(""));
-        Map<String, List<String>> paymentsByKey = sql.selectDistinct(BATCH_LINES.OPERATION_KEY, payment)
+        Map<String, List<String>> paymentsByKey = tx.selectDistinct(BATCH_LINES.OPERATION_KEY, payment)
                 .from(BATCH_LINES.forceIndex("ix_batch_lines_key"))
                 .straightJoin(BATCHES)
                 .on(BATCHES.ID.eq(BATCH_LINES.BATCH_ID))
@@ -42,7 +42,7 @@ record NewerFiles(Map<String, List<String>> paymentsByKey, boolean isCheckedAgai
                         .toList()))
                 .fetchGroups(BATCH_LINES.OPERATION_KEY, payment);
         boolean isCheckedAgain = lines.stream().anyMatch(line -> line.key() == null)
-                && sql.fetchExists(BATCHES, isNewer, Rechecks.isRecheckOf(batch));
+                && tx.fetchExists(BATCHES, isNewer, Rechecks.isRecheckOf(batch));
         return new NewerFiles(paymentsByKey, isCheckedAgain);
     }
 

@@ -34,7 +34,7 @@ public record PendingUploads(Transactions transactions) {
         for (int part = 0; ; part++) {
             byte[] content = bytes.readNBytes(PART_BYTES);
             int number = part;
-            transactions.write(sql -> sql.insertInto(WAITING_FILES)
+            transactions.write(tx -> tx.insertInto(WAITING_FILES)
                     .set(WAITING_FILES.UPLOADED_BY, operator)
                     .set(WAITING_FILES.ID, id)
                     .set(WAITING_FILES.PART, number)
@@ -53,7 +53,7 @@ public record PendingUploads(Transactions transactions) {
         for (int part = 0; ; part++) {
             Condition isThisPart = isFile(operator, id).and(WAITING_FILES.PART.eq(part));
             WaitingFilesRecord row = transactions
-                    .read(sql -> sql.fetchOptional(WAITING_FILES, isThisPart, IS_EXPIRED.not()))
+                    .read(tx -> tx.fetchOptional(WAITING_FILES, isThisPart, IS_EXPIRED.not()))
                     .orElse(null);
             if (row == null) {
                 return Optional.empty();
@@ -76,8 +76,8 @@ public record PendingUploads(Transactions transactions) {
     }
 
     private void deleteAll(Condition which) {
-        while (transactions.read(sql -> sql.fetchExists(WAITING_FILES, which))) {
-            transactions.write(sql -> sql.deleteFrom(WAITING_FILES)
+        while (transactions.read(tx -> tx.fetchExists(WAITING_FILES, which))) {
+            transactions.write(tx -> tx.deleteFrom(WAITING_FILES)
                     .where(which)
                     .limit(PARTS_PER_DELETE)
                     .execute());

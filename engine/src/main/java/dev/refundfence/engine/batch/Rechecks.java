@@ -1,4 +1,5 @@
 package dev.refundfence.engine.batch;
+import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.BATCHES;
 
@@ -12,7 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.jooq.Condition;
-import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
 /** Makes a new batch of the lines that another has left unpaid, its <em>source</em>. The new batch is then checked like an upload. */
@@ -31,8 +31,8 @@ final class Rechecks {
     }
 
     /** The newest such batch that is started or can still be; null if there is none. */
-    static @Nullable BatchesRecord findLast(DSLContext sql, BatchesRecord batch) {
-        return sql.selectFrom(BATCHES.forceIndex("ix_batches_caller"))
+    static @Nullable BatchesRecord findLast(Tx tx, BatchesRecord batch) {
+        return tx.selectFrom(BATCHES.forceIndex("ix_batches_caller"))
                 .where(BATCHES.CALLER.eq(batch.getCaller()), isRecheckOf(batch))
                 .and(BATCHES.STARTED_AT.isNotNull().or(BATCHES.STATE.ne(BatchState.CANCELLED)))
                 .orderBy(BATCHES.ID.desc())
@@ -41,12 +41,12 @@ final class Rechecks {
     }
 
     /** Stores the new batch without its lines. It takes over the file's hash, so that the same file leads to the new preview. */
-    static BatchesRecord insert(DSLContext sql, BatchesRecord locked, Batches.Actor actor) {
+    static BatchesRecord insert(Tx tx, BatchesRecord locked, Batches.Actor actor) {
         Batch old = Batch.of(locked);
         // Lines that no second operator has approved keep their author, who must not approve them.
         String uploader = old.uploadedBy() != null && old.approvedBy() == null ? old.uploadedBy() : actor.operator();
         BatchesRecord row = BatchUploads.newRow(
-                sql, new BatchUploads.FileInfo(old.caller(), uploader, old.name(), old.header(), old.format()));
+                tx, new BatchUploads.FileInfo(old.caller(), uploader, old.name(), old.header(), old.format()));
         row.setState(BatchState.CHECKING);
         row.setSha256(locked.getSha256());
         row.setSourceId(sourceIdFor(locked));
@@ -54,22 +54,22 @@ final class Rechecks {
         locked.setSha256(null);
         if (locked.getState() == BatchState.CHECKED) {
             BatchRows.changeToCancelled(
-                    sql, locked, actor.name(), "the lines were moved to a new batch to be checked again");
+                    tx, locked, actor.name(), "the lines were moved to a new batch to be checked again");
         } else {
             locked.update();
         }
         row.insert();
-        return sql.fetchSingle(BATCHES, BATCHES.ID.eq(row.getId()));
+        return tx.fetchSingle(BATCHES, BATCHES.ID.eq(row.getId()));
     }
 
     /** Copies the next chunk of the source's unpaid lines. Returns false if another runner has done so, or the batch is cancelled. */
     static boolean copyChunk(Transactions transactions, BatchesRecord recheck) {
         int after = recheck.getSourceLine();
-        BatchesRecord source = transactions.read(sql -> sql.fetchSingle(BATCHES, BATCHES.ID.eq(recheck.getSourceId())));
+        BatchesRecord source = transactions.read(tx -> tx.fetchSingle(BATCHES, BATCHES.ID.eq(recheck.getSourceId())));
         List<BatchLinesRecord> unpaid = new UnpaidLines(transactions, source).readAfter(after);
         int next = after + UnpaidLines.LINES_PER_CHUNK;
-        return transactions.write(sql -> {
-            BatchesRecord row = Objects.requireNonNull(BatchRows.lock(sql, recheck.getId()));
+        return transactions.write(tx -> {
+            BatchesRecord row = Objects.requireNonNull(BatchRows.lock(tx, recheck.getId()));
             if (row.getState() != BatchState.CHECKING || !Objects.equals(row.getSourceLine(), after)) {
                 return false;
             }
@@ -77,12 +77,12 @@ final class Rechecks {
             for (BatchLinesRecord line : unpaid) {
                 copies.add(copy(line, row.getId(), row.getLineCount() + copies.size() + 1));
             }
-            Inserts.all(sql, copies);
+            Inserts.all(tx, copies);
             row.setLineCount(row.getLineCount() + copies.size());
             row.setSourceLine(next < source.getLineCount() ? Integer.valueOf(next) : null);
             if (row.getSourceLine() == null && row.getLineCount() == 0) {
                 String note = "batch " + source.getId() + " has no unpaid lines";
-                BatchRows.changeToCancelled(sql, row, Transitions.SYSTEM_ACTOR, note);
+                BatchRows.changeToCancelled(tx, row, Transitions.SYSTEM_ACTOR, note);
             } else {
                 row.update();
             }

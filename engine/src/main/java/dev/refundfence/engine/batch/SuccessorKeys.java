@@ -1,4 +1,5 @@
 package dev.refundfence.engine.batch;
+import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.OPERATION_KEYS;
 
@@ -14,7 +15,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.stream.Stream;
-import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,22 +68,22 @@ final class SuccessorKeys {
     }
 
     /** Has an entry for each of {@code keys}. A key is used up if its refund has ended unpaid. */
-    static Map<String, Latest> findLatest(DSLContext sql, String caller, Collection<String> keys) {
-        return findLatest(sql, caller, keys, (key, refund) -> hasEndedUnpaid(refund));
+    static Map<String, Latest> findLatest(Tx tx, String caller, Collection<String> keys) {
+        return findLatest(tx, caller, keys, (key, refund) -> hasEndedUnpaid(refund));
     }
 
     /** {@code isUsedUp} gets one of {@code keys}, and the refund under that key or under one of its successors. */
     static Map<String, Latest> findLatest(
-            DSLContext sql, String caller, Collection<String> keys, BiPredicate<String, RefundJobsRecord> isUsedUp) {
+            Tx tx, String caller, Collection<String> keys, BiPredicate<String, RefundJobsRecord> isUsedUp) {
         if (keys.isEmpty()) {
             return new HashMap<>();
         }
         // Keys first: a request that is stored between the two queries must not look like a tombstone.
-        Set<String> taken = sql.select(OPERATION_KEYS.OPERATION_KEY)
+        Set<String> taken = tx.select(OPERATION_KEYS.OPERATION_KEY)
                 .from(OPERATION_KEYS)
                 .where(OPERATION_KEYS.CALLER.eq(caller), OPERATION_KEYS.OPERATION_KEY.in(keys))
                 .fetchSet(OPERATION_KEYS.OPERATION_KEY);
-        Map<String, RefundJobsRecord> refunds = Jobs.findAll(sql, caller, List.copyOf(keys));
+        Map<String, RefundJobsRecord> refunds = Jobs.findAll(tx, caller, List.copyOf(keys));
         Map<String, Latest> latest = new HashMap<>();
         Map<String, String> keyBySuccessor = new HashMap<>();
         for (String key : keys) {
@@ -96,7 +96,7 @@ final class SuccessorKeys {
             }
         }
         findLatest(
-                        sql,
+                        tx,
                         caller,
                         keyBySuccessor.keySet(),
                         (successor, refund) -> isUsedUp.test(keyBySuccessor.get(successor), refund))

@@ -66,21 +66,21 @@ record UnpaidLines(Transactions transactions, BatchesRecord batch) {
     }
 
     private Chunk readChunk(int after) {
-        return transactions.read(sql -> {
-            List<CheckedLine> page = CheckedLine.readPage(sql, batch.getId(), null, after, LINES_PER_CHUNK);
-            Map<String, Instant> returnedAt = LinesOwedAgain.read(sql, batch, page);
+        return transactions.read(tx -> {
+            List<CheckedLine> page = CheckedLine.readPage(tx, batch.getId(), null, after, LINES_PER_CHUNK);
+            Map<String, Instant> returnedAt = LinesOwedAgain.read(tx, batch, page);
             List<CheckedLine> lines = page.stream()
                     .filter(line -> line.verdict().mayBeOwed()
                             || (line.verdict() == LineVerdict.ALREADY_REFUNDED
                                     && returnedAt.containsKey(line.checked().getPaymentId())))
                     .toList();
             Map<String, SuccessorKeys.Latest> byKey =
-                    SuccessorKeys.findLatest(sql, batch.getCaller(), CheckedLine.refundKeys(lines));
+                    SuccessorKeys.findLatest(tx, batch.getCaller(), CheckedLine.refundKeys(lines));
             List<Unpaid> unpaid = new ArrayList<>();
             boolean hasOpenRefund = false;
             // A preview that is checked again keeps all of its lines, unless it has expired and is in the inbox.
             boolean isPreview = batch.getStartedAt() == null && !batch.getNeedsCount();
-            NewerFiles newerFiles = isPreview ? NewerFiles.NONE : NewerFiles.read(sql, batch, lines);
+            NewerFiles newerFiles = isPreview ? NewerFiles.NONE : NewerFiles.read(tx, batch, lines);
             for (CheckedLine line : lines) {
                 SuccessorKeys.Latest latest = byKey.get(line.refundKey());
                 RefundJobsRecord refund = latest == null ? null : latest.lastRefund();

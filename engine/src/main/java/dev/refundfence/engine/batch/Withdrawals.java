@@ -1,4 +1,5 @@
 package dev.refundfence.engine.batch;
+import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.BATCHES;
 import static dev.refundfence.engine.schema.Tables.BATCH_LINES;
@@ -24,7 +25,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,9 +40,9 @@ public final class Withdrawals {
     private final Transactions transactions;
     private final Cancellations cancellations;
 
-    public Withdrawals(Transactions transactions) {
+    public Withdrawals(Transactions transactions, Cancellations cancellations) {
         this.transactions = transactions;
-        this.cancellations = new Cancellations(transactions);
+        this.cancellations = cancellations;
     }
 
     /** As {@link Cancellations#cancel(RefundKey)}. */
@@ -83,11 +83,11 @@ public final class Withdrawals {
      */
     public CancellationResult withdrawLine(long batchId, int line, String operator, String reason) {
         String caller = transactions
-                .read(sql -> sql.fetchOptional(BATCHES, BATCHES.ID.eq(batchId)))
+                .read(tx -> tx.fetchOptional(BATCHES, BATCHES.ID.eq(batchId)))
                 .map(BatchesRecord::getCaller)
                 .filter(VisibleCallers::isVisible)
                 .orElse(null);
-        CheckedLine found = transactions.read(sql -> CheckedLine.readPage(sql, batchId, null, line - 1, 1)).stream()
+        CheckedLine found = transactions.read(tx -> CheckedLine.readPage(tx, batchId, null, line - 1, 1)).stream()
                 .filter(next -> next.checked().getLine() == line)
                 .filter(next ->
                         !LineResult.sharesKey(next.verdict(), next.checked().getCode()))
@@ -119,7 +119,7 @@ public final class Withdrawals {
      */
     private CancellationResult withdrawLines(
             RefundKey key, CancellationResult first, Function<RefundKey, CancellationResult> cancel) {
-        if (!transactions.read(sql -> isKeyOfLine(sql, key))) {
+        if (!transactions.read(tx -> isKeyOfLine(tx, key))) {
             return first;
         }
         RefundKey current = key;
@@ -142,9 +142,9 @@ public final class Withdrawals {
 
     /** If the key is a line's successor key, the keys that the line has used up before it. */
     private List<RefundKey> findPredecessors(RefundKey key) {
-        String keyInFile = transactions.read(sql -> findLinesPaidUnder(sql, key).stream()
+        String keyInFile = transactions.read(tx -> findLinesPaidUnder(tx, key).stream()
                 .limit(1)
-                .map(line -> sql.fetchSingle(
+                .map(line -> tx.fetchSingle(
                         BATCH_LINES, BATCH_LINES.BATCH_ID.eq(line.getBatchId()), BATCH_LINES.LINE.eq(line.getLine())))
                 .map(BatchLinesRecord::getOperationKey)
                 .findAny()
@@ -160,29 +160,29 @@ public final class Withdrawals {
         if (!(result instanceof CancellationResult.Cancelled || result instanceof CancellationResult.Closed)) {
             return false;
         }
-        return transactions.read(sql -> {
-            RefundJobsRecord refund = Objects.requireNonNull(Jobs.find(sql, key));
+        return transactions.read(tx -> {
+            RefundJobsRecord refund = Objects.requireNonNull(Jobs.find(tx, key));
             // A key that has paid only a part has a successor if a line asks for the rest.
             return SuccessorKeys.hasEndedUnpaid(refund)
-                    || !findLinesPaidUnder(sql, successorOf(key)).isEmpty();
+                    || !findLinesPaidUnder(tx, successorOf(key)).isEmpty();
         });
     }
 
     /** Whether a line lists this key, checked or not, or is paid under it. */
-    private static boolean isKeyOfLine(DSLContext sql, RefundKey key) {
+    private static boolean isKeyOfLine(Tx tx, RefundKey key) {
         String value = key.operationKey().value();
-        return sql.fetchExists(
+        return tx.fetchExists(
                         BATCH_LINES
                                 .forceIndex("ix_batch_lines_key")
                                 .straightJoin(BATCHES)
                                 .on(BATCHES.ID.eq(BATCH_LINES.BATCH_ID)),
                         BATCH_LINES.OPERATION_KEY.eq(value),
                         BATCHES.CALLER.eq(key.caller().value()))
-                || !findLinesPaidUnder(sql, key).isEmpty();
+                || !findLinesPaidUnder(tx, key).isEmpty();
     }
 
-    private static List<BatchVerdictsRecord> findLinesPaidUnder(DSLContext sql, RefundKey key) {
-        return sql.select(BATCH_VERDICTS.fields())
+    private static List<BatchVerdictsRecord> findLinesPaidUnder(Tx tx, RefundKey key) {
+        return tx.select(BATCH_VERDICTS.fields())
                 .from(BATCH_VERDICTS.forceIndex("ix_batch_verdicts_refund_key"))
                 .straightJoin(BATCHES)
                 .on(BATCHES.ID.eq(BATCH_VERDICTS.BATCH_ID))
@@ -200,17 +200,17 @@ public final class Withdrawals {
 
     /** Only for previews and progress. The key's tombstone is what keeps the lines from being paid. */
     private void markWaitingLines(RefundKey key) {
-        for (BatchVerdictsRecord line : transactions.read(sql -> findLinesPaidUnder(sql, key))) {
-            transactions.write(sql -> markWithdrawn(sql, line));
+        for (BatchVerdictsRecord line : transactions.read(tx -> findLinesPaidUnder(tx, key))) {
+            transactions.write(tx -> markWithdrawn(tx, line));
         }
     }
 
-    private static boolean markWithdrawn(DSLContext sql, BatchVerdictsRecord line) {
-        BatchesRecord batch = Objects.requireNonNull(BatchRows.lock(sql, line.getBatchId()));
+    private static boolean markWithdrawn(Tx tx, BatchVerdictsRecord line) {
+        BatchesRecord batch = Objects.requireNonNull(BatchRows.lock(tx, line.getBatchId()));
         if (batch.getDigest() == null) {
             return false;
         }
-        int rows = sql.update(BATCH_VERDICTS)
+        int rows = tx.update(BATCH_VERDICTS)
                 .set(BATCH_VERDICTS.VERDICT, LineVerdict.WITHDRAWN)
                 .setNull(BATCH_VERDICTS.WAITING_AT)
                 .setNull(BATCH_VERDICTS.CODE)

@@ -1,4 +1,5 @@
 package dev.refundfence.engine.batch;
+import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.BATCHES;
 import static dev.refundfence.engine.schema.Tables.BATCH_VERDICTS;
@@ -8,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
-import org.jooq.DSLContext;
 import org.jooq.Records;
 
 /**
@@ -34,8 +34,8 @@ final class WithdrawnLines {
     private WithdrawnLines() {}
 
     /** The withdrawn lines of these payments, in all of the caller's batches. */
-    static List<Line> read(DSLContext sql, String caller, Collection<String> paymentIds) {
-        List<Line> lines = sql.selectDistinct(
+    static List<Line> read(Tx tx, String caller, Collection<String> paymentIds) {
+        List<Line> lines = tx.selectDistinct(
                         BATCH_VERDICTS.BATCH_ID, BATCH_VERDICTS.PAYMENT_ID, BATCH_VERDICTS.REFUND_KEY)
                 .from(BATCH_VERDICTS.forceIndex("ix_batch_verdicts_payment"))
                 .straightJoin(BATCHES)
@@ -43,7 +43,7 @@ final class WithdrawnLines {
                 .where(BATCH_VERDICTS.PAYMENT_ID.in(paymentIds), BATCHES.CALLER.eq(caller))
                 .fetch(Records.mapping(Line::new));
         Map<String, SuccessorKeys.Latest> byKey = SuccessorKeys.findLatest(
-                sql, caller, lines.stream().map(Line::key).collect(Collectors.toSet()));
+                tx, caller, lines.stream().map(Line::key).collect(Collectors.toSet()));
         return lines.stream()
                 .<Line>mapMulti((line, withdrawn) -> {
                     SuccessorKeys.Latest latest = Objects.requireNonNull(byKey.get(line.key()));

@@ -1,4 +1,5 @@
 package dev.refundfence.engine.books;
+import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.CASES;
 
@@ -13,7 +14,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
-import org.jooq.DSLContext;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,8 +30,8 @@ public final class Cases {
     private Cases() {}
 
     /** Returns the payment's cases, including accepted ones, oldest first. */
-    public static List<CasesRecord> findAll(DSLContext sql, PaymentsRecord payment) {
-        return sql.selectFrom(CASES)
+    public static List<CasesRecord> findAll(Tx tx, PaymentsRecord payment) {
+        return tx.selectFrom(CASES)
                 .where(CASES.CALLER.eq(payment.getCaller()), CASES.PAYMENT_ID.eq(payment.getPaymentId()))
                 .orderBy(CASES.ID)
                 .fetch();
@@ -44,8 +44,8 @@ public final class Cases {
     /**
      * Reopens accepted cases after a dispute is won. Operators may have accepted a case only because the chargeback had paid the customer.
      */
-    static void reopenAccepted(DSLContext sql, PaymentsRecord payment) {
-        sql.update(CASES)
+    static void reopenAccepted(Tx tx, PaymentsRecord payment) {
+        tx.update(CASES)
                 .set(CASES.ACCEPTED, false)
                 .where(CASES.CALLER.eq(payment.getCaller()), CASES.PAYMENT_ID.eq(payment.getPaymentId()))
                 .execute();
@@ -56,17 +56,17 @@ public final class Cases {
      * so this method updates the stored digests. No money has moved, so each case keeps its ID and an accepted case stays accepted.
      */
     public static void startPollingOutflows(LockedPayment payment, Predicate<Outflow> which) {
-        DSLContext sql = payment.sql;
-        payment.flush();
+        Tx tx = payment.tx;
+        payment.recount();
         PaymentBooks books = payment.allBooks();
         books.outflows().stream().filter(Outflow::isConfirmed).filter(which).forEach(confirmed -> {
-            LockedOutflow outflow = LockedOutflow.lock(sql, confirmed.id());
+            LockedOutflow outflow = LockedOutflow.lock(tx, confirmed.id());
             outflow.startPolling();
             outflow.save();
         });
         List<String> before = books.cases().stream().map(Cases::digest).toList();
         List<PaymentBooks.Case> after = payment.allBooks().cases();
-        for (CasesRecord stored : findAll(sql, payment.row)) {
+        for (CasesRecord stored : findAll(tx, payment.row)) {
             int at = before.indexOf(stored.getDigest());
             if (at >= 0) {
                 // Delete and insert, because the application's database user may not update the digest.
@@ -78,16 +78,16 @@ public final class Cases {
     }
 
     /** Inserts the new cases, and deletes the stored cases that no longer apply. The payment must be locked. */
-    static void replaceStoredCases(DSLContext sql, PaymentsRecord payment, List<PaymentBooks.Case> cases) {
+    static void replaceStoredCases(Tx tx, PaymentsRecord payment, List<PaymentBooks.Case> cases) {
         Map<String, PaymentBooks.Case> missing = new LinkedHashMap<>();
         cases.forEach(open -> missing.put(digest(open), open));
-        for (CasesRecord stored : findAll(sql, payment)) {
+        for (CasesRecord stored : findAll(tx, payment)) {
             if (missing.remove(stored.getDigest()) == null) {
                 stored.delete();
             }
         }
         missing.forEach((digest, open) -> {
-            sql.insertInto(CASES)
+            tx.insertInto(CASES)
                     .set(CASES.CALLER, payment.getCaller())
                     .set(CASES.PAYMENT_ID, payment.getPaymentId())
                     .set(CASES.JOB_ID, open.refundId())
@@ -97,9 +97,7 @@ public final class Cases {
                     .set(CASES.DIGEST, digest)
                     .set(CASES.OPENED_AT, DatabaseClock.NOW)
                     .execute();
-            Transactions.afterCommit(
-                    sql,
-                    () -> LOG.warn(
+            tx.afterCommit(() -> LOG.warn(
                             "{}: payment {}/{} has a new case for operators",
                             open.reason().word(),
                             payment.getCaller(),

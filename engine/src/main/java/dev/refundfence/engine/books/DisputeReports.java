@@ -1,4 +1,5 @@
 package dev.refundfence.engine.books;
+import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.DISPUTE_REPORTS;
 
@@ -18,7 +19,6 @@ import java.util.Objects;
 import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 import org.jooq.Condition;
-import org.jooq.DSLContext;
 import org.jooq.Result;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
@@ -35,8 +35,8 @@ public final class DisputeReports {
 
     /** Returns the reports grouped by payment. {@code payments} must not be empty. A payment without reports has no entry. */
     public static Map<Payment.ProviderRef, List<DisputeReportsRecord>> findAll(
-            DSLContext sql, List<PaymentsRecord> payments) {
-        return sql.fetch(DISPUTE_REPORTS, PaymentTables.isAnyPayment(DISPUTE_REPORTS, payments)).stream()
+            Tx tx, List<PaymentsRecord> payments) {
+        return tx.fetch(DISPUTE_REPORTS, PaymentTables.isAnyPayment(DISPUTE_REPORTS, payments)).stream()
                 .collect(Collectors.groupingBy(report -> new Payment.ProviderRef(
                         report.getProvider(), report.getProviderAccount(), report.getProviderPaymentId())));
     }
@@ -48,13 +48,13 @@ public final class DisputeReports {
      * @param earlier the dispute's stored reports
      */
     static boolean saveIfNewest(
-            DSLContext sql,
+            Tx tx,
             Payment.ProviderRef at,
             Dispute dispute,
             boolean fromRead,
             List<DisputeReportsRecord> earlier) {
         Money amount = dispute.amount();
-        Instant reportedAt = fromRead ? timeAfterAllReports(earlier, DatabaseClock.read(sql)) : dispute.reportedAt();
+        Instant reportedAt = fromRead ? timeAfterAllReports(earlier, DatabaseClock.read(tx)) : dispute.reportedAt();
         var report = new DisputeReportsRecord();
         report.setAmountMinor(amount == null ? null : amount.minor());
         report.setCurrency(amount == null ? null : amount.currency());
@@ -66,9 +66,9 @@ public final class DisputeReports {
         boolean isFirst = find(earlier, dispute.status()) == null;
         if (isFirst) {
             // An unregistered payment has no row to lock, so a concurrent report may have inserted this row first.
-            sql.execute(
+            tx.execute(
                     "{0} ON DUPLICATE KEY UPDATE closed = closed",
-                    sql.insertInto(DISPUTE_REPORTS)
+                    tx.insertInto(DISPUTE_REPORTS)
                             .set(report)
                             .set(DISPUTE_REPORTS.PROVIDER, at.provider())
                             .set(DISPUTE_REPORTS.PROVIDER_ACCOUNT, at.account())
@@ -77,7 +77,7 @@ public final class DisputeReports {
                             .set(DISPUTE_REPORTS.STATUS, dispute.status())
                             .set(DISPUTE_REPORTS.RECEIVED_AT, DatabaseClock.NOW));
         }
-        int renewed = sql.update(DISPUTE_REPORTS)
+        int renewed = tx.update(DISPUTE_REPORTS)
                 .set(report)
                 .set(DISPUTE_REPORTS.RECEIVED_AT, DatabaseClock.NOW)
                 .where(ofDisputeWithStatus(at, dispute.id(), dispute.status()))
@@ -87,21 +87,21 @@ public final class DisputeReports {
     }
 
     /** Stores a report that does not identify a payment. Returns the provider payment IDs found in the dispute's other reports, if any. */
-    public static List<String> saveWithoutPayment(DSLContext sql, String provider, String account, Dispute dispute) {
+    public static List<String> saveWithoutPayment(Tx tx, String provider, String account, Dispute dispute) {
         var noPayment = new Payment.ProviderRef(provider, account, NO_PAYMENT);
-        saveIfNewest(sql, noPayment, dispute, false, findAll(sql, noPayment, dispute.id()));
-        List<String> known = paymentIds(sql, provider, account, dispute.id());
+        saveIfNewest(tx, noPayment, dispute, false, findAll(tx, noPayment, dispute.id()));
+        List<String> known = paymentIds(tx, provider, account, dispute.id());
         return known.isEmpty()
-                ? List.copyOf(fetchWithSharedLock(sql, reportsWithPaymentId(provider, account, dispute.id()))
+                ? List.copyOf(fetchWithSharedLock(tx, reportsWithPaymentId(provider, account, dispute.id()))
                         .intoSet(DISPUTE_REPORTS.PROVIDER_PAYMENT_ID))
                 : known;
     }
 
     /** Returns the dispute's stored reports that did not identify a payment, filled in with the payment IDs of {@code identified}. */
     public static List<Dispute> findWithoutPayment(
-            DSLContext sql, String provider, String account, Dispute identified) {
+            Tx tx, String provider, String account, Dispute identified) {
         return fetchWithSharedLock(
-                        sql, ofDispute(new Payment.ProviderRef(provider, account, NO_PAYMENT), identified.id()))
+                        tx, ofDispute(new Payment.ProviderRef(provider, account, NO_PAYMENT), identified.id()))
                 .map(stored -> new Dispute(
                         identified.id(),
                         identified.providerPaymentIds(),
@@ -111,8 +111,8 @@ public final class DisputeReports {
     }
 
     /** Returns the payment IDs that the provider has reported for this dispute. */
-    public static List<String> paymentIds(DSLContext sql, String provider, String account, String disputeId) {
-        return sql.selectDistinct(DISPUTE_REPORTS.PROVIDER_PAYMENT_ID)
+    public static List<String> paymentIds(Tx tx, String provider, String account, String disputeId) {
+        return tx.selectDistinct(DISPUTE_REPORTS.PROVIDER_PAYMENT_ID)
                 .from(DISPUTE_REPORTS)
                 .where(reportsWithPaymentId(provider, account, disputeId))
                 .fetch(DISPUTE_REPORTS.PROVIDER_PAYMENT_ID);
@@ -134,12 +134,12 @@ public final class DisputeReports {
         return PaymentTables.isPayment(DISPUTE_REPORTS, payment).and(DISPUTE_REPORTS.DISPUTE_ID.eq(disputeId));
     }
 
-    static List<DisputeReportsRecord> findAll(DSLContext sql, Payment.ProviderRef payment, String disputeId) {
-        return sql.fetch(DISPUTE_REPORTS, ofDispute(payment, disputeId));
+    static List<DisputeReportsRecord> findAll(Tx tx, Payment.ProviderRef payment, String disputeId) {
+        return tx.fetch(DISPUTE_REPORTS, ofDispute(payment, disputeId));
     }
 
-    static Collection<Result<DisputeReportsRecord>> findGroupedByDispute(DSLContext sql, PaymentsRecord payment) {
-        return sql.fetch(DISPUTE_REPORTS, PaymentTables.isPayment(DISPUTE_REPORTS, PaymentTables.providerRef(payment)))
+    static Collection<Result<DisputeReportsRecord>> findGroupedByDispute(Tx tx, PaymentsRecord payment) {
+        return tx.fetch(DISPUTE_REPORTS, PaymentTables.isPayment(DISPUTE_REPORTS, PaymentTables.providerRef(payment)))
                 .intoGroups(DISPUTE_REPORTS.DISPUTE_ID)
                 .values();
     }
@@ -149,22 +149,22 @@ public final class DisputeReports {
      * to lock, because the payment is unknown or unregistered. If two transactions wait for each other's report, the database rolls one
      * back, and the retry then sees the other report.
      */
-    static Result<DisputeReportsRecord> fetchWithSharedLock(DSLContext sql, Condition which) {
+    static Result<DisputeReportsRecord> fetchWithSharedLock(Tx tx, Condition which) {
         // MariaDB does not support jOOQ's FOR SHARE.
-        return sql.resultQuery(
+        return tx.resultQuery(
                         "{0} LOCK IN SHARE MODE",
-                        sql.selectFrom(DISPUTE_REPORTS).where(which))
+                        tx.selectFrom(DISPUTE_REPORTS).where(which))
                 .coerce(DISPUTE_REPORTS)
                 .fetch();
     }
 
     /** Returns the newest report of each open dispute of the payment. Skips disputes that operators have closed. */
-    public static List<DisputeReportsRecord> openReports(DSLContext sql, PaymentsRecord payment) {
-        return openReports(findGroupedByDispute(sql, payment));
+    public static List<DisputeReportsRecord> openReports(Tx tx, PaymentsRecord payment) {
+        return openReports(findGroupedByDispute(tx, payment));
     }
 
     /**
-     * Like {@link #openReports(DSLContext, PaymentsRecord)}, for reports that are already loaded. Each list holds one dispute's reports.
+     * Like {@link #openReports(Tx, PaymentsRecord)}, for reports that are already loaded. Each list holds one dispute's reports.
      */
     public static List<DisputeReportsRecord> openReports(Collection<? extends List<DisputeReportsRecord>> disputes) {
         return disputes.stream()

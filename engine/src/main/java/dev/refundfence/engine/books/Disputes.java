@@ -1,4 +1,5 @@
 package dev.refundfence.engine.books;
+import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.books.DisputeReports.currentStatus;
 import static dev.refundfence.engine.books.DisputeReports.decidingReport;
@@ -29,7 +30,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
 import org.jooq.Condition;
-import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jooq.Result;
 import org.jooq.impl.DSL;
@@ -52,11 +52,11 @@ public final class Disputes {
     }
 
     /** Returns the sum of the confirmed chargebacks whose disputes are open or reopened. Winning those disputes would return this money. */
-    public static long openChargebacksMinor(DSLContext sql, PaymentsRecord payment, PaymentBooks books) {
+    public static long openChargebacksMinor(Tx tx, PaymentsRecord payment, PaymentBooks books) {
         if (!payment.getDisputeOpen()) {
             return 0;
         }
-        List<String> openIds = DisputeReports.openReports(sql, payment).stream()
+        List<String> openIds = DisputeReports.openReports(tx, payment).stream()
                 .map(DisputeReportsRecord::getDisputeId)
                 .toList();
         return books.outflows().stream()
@@ -73,21 +73,21 @@ public final class Disputes {
      * @param fromRead true if the report comes from reading the payment at the provider; false for a webhook
      */
     public static boolean storeAndApplyReport(
-            DSLContext sql, Payment.ProviderRef at, Dispute dispute, boolean fromRead) {
-        List<DisputeReportsRecord> earlier = DisputeReports.findAll(sql, at, dispute.id());
-        boolean isSaved = DisputeReports.saveIfNewest(sql, at, dispute, fromRead, earlier);
+            Tx tx, Payment.ProviderRef at, Dispute dispute, boolean fromRead) {
+        List<DisputeReportsRecord> earlier = DisputeReports.findAll(tx, at, dispute.id());
+        boolean isSaved = DisputeReports.saveIfNewest(tx, at, dispute, fromRead, earlier);
         // Look for the payment after saving, because a concurrent registration may have missed this report.
-        LockedPayment payment = LockedPayment.lock(sql, at);
+        LockedPayment payment = LockedPayment.lock(tx, at);
         // Two reports of this loss have different amounts, and we store only the newest. Check with the provider once
         // the payment is registered.
         if (payment == null && isLossOfAnotherAmount(dispute, earlier)) {
-            PaymentReads.requestOnceRegistered(sql, at);
+            PaymentReads.requestOnceRegistered(tx, at);
         }
         if (!isSaved) {
             return payment != null && dispute.status() == Status.LOST && applyLateLossEvent(payment, dispute, earlier);
         }
         if (payment == null) {
-            moveOutflowOffWrongPayment(sql, at, dispute);
+            moveOutflowOffWrongPayment(tx, at, dispute);
         } else {
             applyNewReport(payment, dispute, earlier, fromRead);
         }
@@ -113,7 +113,7 @@ public final class Disputes {
             LockedPayment payment, Dispute event, List<DisputeReportsRecord> reports) {
         boolean isNewEvent = event.reportedAt() != null
                 && 1
-                        == payment.sql
+                        == payment.tx
                                 .update(DISPUTE_REPORTS)
                                 .set(DISPUTE_REPORTS.EVENT_AT, event.reportedAt())
                                 .where(DisputeReports.ofDisputeWithStatus(
@@ -143,14 +143,14 @@ public final class Disputes {
         // ID.
         String reference = "caller:" + disputeId + "@" + row.getCaller() + "/" + row.getPaymentId();
         Origin origin = payment.origin(ReportSource.CALLER, Origin.Grade.LATEST_PROOF, false);
-        LockedOutflow outflow = LockedOutflow.lockOrAdd(payment.sql, origin, OutflowKind.DISPUTE, reference);
+        LockedOutflow outflow = LockedOutflow.lockOrAdd(payment.tx, origin, OutflowKind.DISPUTE, reference);
         Money storedAmount = outflow.outflow().amount();
         if (storedAmount == null) {
             var loss = new ReportedRefund(
                     reference, List.of(row.getProviderPaymentId()), lost, Status.LOST.toOutflowStatus());
             outflow.applyReport(loss, origin, null);
             outflow.save();
-            if (hasWinOrLossFromProviderOrFile(payment.sql, row)) {
+            if (hasWinOrLossFromProviderOrFile(payment.tx, row)) {
                 Outflows.flagCallerReportedChargebacks(payment);
             }
             return true;
@@ -177,7 +177,7 @@ public final class Disputes {
 
     /** Closes an open dispute after two operators decided to. A new report from the provider reopens it. The balance does not change. */
     public static void closeByOperatorDecision(LockedPayment payment, String disputeId) {
-        payment.sql
+        payment.tx
                 .update(DISPUTE_REPORTS)
                 .set(DISPUTE_REPORTS.CLOSED, true)
                 .where(DisputeReports.ofDisputeWithStatus(payment.providerRef(), disputeId, Status.OPEN))
@@ -186,9 +186,9 @@ public final class Disputes {
     }
 
     /** Applies a chargeback line from a settlement file. If the line and the provider disagree about the payment, the provider wins. */
-    public static void applySettlementLine(DSLContext sql, LockedOutflow outflow, Origin origin, ReportedRefund line) {
+    public static void applySettlementLine(Tx tx, LockedOutflow outflow, Origin origin, ReportedRefund line) {
         List<String> ids =
-                DisputeReports.paymentIds(sql, origin.provider(), origin.account(), line.providerRefundId()).stream()
+                DisputeReports.paymentIds(tx, origin.provider(), origin.account(), line.providerRefundId()).stream()
                         .limit(2)
                         .toList();
         if (ids.isEmpty() || !identifyDifferentPayments(ids, line.providerPaymentIds())) {
@@ -198,7 +198,7 @@ public final class Disputes {
         outflow.applyReport(
                 new ReportedRefund(line.providerRefundId(), ids, line.amount(), line.status()), origin, null);
         // The line may have the right payment and a wrong dispute ID, so read the line's payment too.
-        PaymentReads.requestForOtherReportedPayments(sql, outflow.row(), line.providerPaymentIds());
+        PaymentReads.requestForOtherReportedPayments(tx, outflow.row(), line.providerPaymentIds());
     }
 
     /**
@@ -216,9 +216,9 @@ public final class Disputes {
      *
      * @param took how long the read took
      */
-    public static boolean readAgainIfOutdated(DSLContext sql, Payment.ProviderRef at, Dispute shown, Duration took) {
-        LockedPayment payment = LockedPayment.lock(sql, at);
-        Instant now = DatabaseClock.read(sql);
+    public static boolean readAgainIfOutdated(Tx tx, Payment.ProviderRef at, Dispute shown, Duration took) {
+        LockedPayment payment = LockedPayment.lock(tx, at);
+        Instant now = DatabaseClock.read(tx);
         Function<Field<Instant>, Condition> duringRead =
                 time -> time.gt(now.minus(took)).and(time.lt(now));
         Money amount = shown.amount();
@@ -233,8 +233,8 @@ public final class Disputes {
                 .and(OUTFLOWS.OVERRULED.isTrue())
                 .and(duringRead.apply(OUTFLOWS.CONFIRMED_AT));
         if (payment == null
-                || !(sql.fetchExists(DISPUTE_REPORTS, otherReport)
-                        || (shown.status() == Status.WON && sql.fetchExists(OUTFLOWS, confirmedAgainstAWin)))) {
+                || !(tx.fetchExists(DISPUTE_REPORTS, otherReport)
+                        || (shown.status() == Status.WON && tx.fetchExists(OUTFLOWS, confirmedAgainstAWin)))) {
             return false;
         }
         PaymentReads.requestAndStopSends(payment);
@@ -242,15 +242,15 @@ public final class Disputes {
     }
 
     /** Moves an unconfirmed chargeback from the payment given in a settlement file to the payment that the provider now reports. */
-    private static void moveOutflowOffWrongPayment(DSLContext sql, Payment.ProviderRef at, Dispute dispute) {
-        OutflowsRecord row = sql.fetchOne(
+    private static void moveOutflowOffWrongPayment(Tx tx, Payment.ProviderRef at, Dispute dispute) {
+        OutflowsRecord row = tx.fetchOne(
                 OUTFLOWS,
                 Outflows.hasReference(at.provider(), at.account(), OutflowKind.DISPUTE, dispute.id()),
                 OUTFLOWS.PROVEN.isNull());
         List<String> storedIds = row == null ? List.of() : Outflows.paymentIds(row);
         if (!storedIds.isEmpty() && identifyDifferentPayments(dispute.providerPaymentIds(), storedIds)) {
             var origin = new Origin(at.provider(), at.account(), ReportSource.EVENT, Origin.Grade.LATEST_PROOF, false);
-            LockedOutflow outflow = LockedOutflow.lockOrAdd(sql, origin, OutflowKind.DISPUTE, dispute.id());
+            LockedOutflow outflow = LockedOutflow.lockOrAdd(tx, origin, OutflowKind.DISPUTE, dispute.id());
             outflow.applyReport(
                     new ReportedRefund(
                             dispute.id(),
@@ -266,7 +266,7 @@ public final class Disputes {
     /** Updates the payment after a new report was saved. {@code earlier} holds the dispute's previous reports. */
     private static void applyNewReport(
             LockedPayment payment, Dispute dispute, List<DisputeReportsRecord> earlier, boolean fromRead) {
-        List<DisputeReportsRecord> reports = DisputeReports.findAll(payment.sql, payment.providerRef(), dispute.id());
+        List<DisputeReportsRecord> reports = DisputeReports.findAll(payment.tx, payment.providerRef(), dispute.id());
         Status status = currentStatus(reports);
         boolean changed = earlier.isEmpty() || currentStatus(earlier) != status;
 
@@ -284,7 +284,7 @@ public final class Disputes {
         }
         boolean isWin = status == Status.WON && (changed || (dispute.status() == Status.WON && !fromRead));
         if (isWin) {
-            Cases.reopenAccepted(payment.sql, payment.row);
+            Cases.reopenAccepted(payment.tx, payment.row);
             Outflows.flagCallerReportedChargebacks(payment);
         }
         // If a win or a loss has changed, check with the provider, because we cannot be sure of the order of reports.
@@ -303,10 +303,10 @@ public final class Disputes {
         }
     }
 
-    private static boolean hasWinOrLossFromProviderOrFile(DSLContext sql, PaymentsRecord payment) {
-        return DisputeReports.findGroupedByDispute(sql, payment).stream()
+    private static boolean hasWinOrLossFromProviderOrFile(Tx tx, PaymentsRecord payment) {
+        return DisputeReports.findGroupedByDispute(tx, payment).stream()
                         .anyMatch(reports -> currentStatus(reports) == Status.WON)
-                || sql.fetchExists(
+                || tx.fetchExists(
                         OUTFLOWS,
                         Outflows.ofPayment(payment.getCaller(), payment.getPaymentId()),
                         OUTFLOWS.KIND.eq(OutflowKind.DISPUTE),
@@ -314,13 +314,13 @@ public final class Disputes {
     }
 
     /** Applies the reports that arrived before this transaction registered the payment. Returns whether there were any. */
-    static boolean applyEarlierReports(DSLContext sql, Payment.ProviderRef at) {
+    static boolean applyEarlierReports(Tx tx, Payment.ProviderRef at) {
         Collection<Result<DisputeReportsRecord>> disputes = DisputeReports.fetchWithSharedLock(
-                        sql, PaymentTables.isPayment(DISPUTE_REPORTS, at))
+                        tx, PaymentTables.isPayment(DISPUTE_REPORTS, at))
                 .intoGroups(DISPUTE_REPORTS.DISPUTE_ID)
                 .values();
         if (!disputes.isEmpty()) {
-            LockedPayment payment = Objects.requireNonNull(LockedPayment.lock(sql, at));
+            LockedPayment payment = Objects.requireNonNull(LockedPayment.lock(tx, at));
             updateDisputeOpen(payment);
             for (List<DisputeReportsRecord> reports : disputes) {
                 boolean raisesBalance =
@@ -340,7 +340,7 @@ public final class Disputes {
 
     private static void updateDisputeOpen(LockedPayment payment) {
         payment.row.setDisputeOpen(
-                !DisputeReports.openReports(payment.sql, payment.row).isEmpty());
+                !DisputeReports.openReports(payment.tx, payment.row).isEmpty());
     }
 
     /**
@@ -352,18 +352,18 @@ public final class Disputes {
      */
     private static boolean updateOutflow(
             LockedPayment locked, List<DisputeReportsRecord> reports, boolean isFreshReport) {
-        DSLContext sql = locked.sql;
+        Tx tx = locked.tx;
         PaymentsRecord payment = locked.row;
         DisputeReportsRecord deciding = decidingReport(reports);
         String reference = deciding.getDisputeId();
         Condition disputeOutflow = Outflows.hasReference(
                 payment.getProvider(), payment.getProviderAccount(), OutflowKind.DISPUTE, reference);
-        if (!hasStatus(deciding, Status.LOST) && !sql.fetchExists(OUTFLOWS, disputeOutflow)) {
+        if (!hasStatus(deciding, Status.LOST) && !tx.fetchExists(OUTFLOWS, disputeOutflow)) {
             return false;
         }
         Origin origin = locked.origin(ReportSource.EVENT, Origin.Grade.LATEST_PROOF, false);
         Money amount = DisputeReports.amount(deciding);
-        LockedOutflow outflow = LockedOutflow.lockOrAdd(sql, origin, OutflowKind.DISPUTE, reference);
+        LockedOutflow outflow = LockedOutflow.lockOrAdd(tx, origin, OutflowKind.DISPUTE, reference);
         Outflow was = outflow.outflow();
         Instant decidedAt =
                 was.lowersBalance() ? was.confirmedAt() : outflow.row().getReversedAt();

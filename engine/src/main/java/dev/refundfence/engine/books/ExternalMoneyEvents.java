@@ -1,4 +1,5 @@
 package dev.refundfence.engine.books;
+import dev.refundfence.engine.db.Tx;
 
 import dev.refundfence.engine.books.outbox.OutboxWriter;
 import dev.refundfence.engine.books.rules.Outflow;
@@ -7,7 +8,6 @@ import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.OutflowState;
 import java.time.Instant;
 import java.util.Objects;
-import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,7 +19,7 @@ final class ExternalMoneyEvents {
     private ExternalMoneyEvents() {}
 
     /** Publishes the events for one change of an outflow. {@code moved} is true if the outflow now belongs to a different payment. */
-    static void publish(DSLContext sql, OutflowsRecord before, OutflowsRecord after, boolean moved, Instant now) {
+    static void publish(Tx tx, OutflowsRecord before, OutflowsRecord after, boolean moved, Instant now) {
         if (Outflows.toOutflow(after).isHistory()) {
             // The caller declared this earlier refund itself, so it needs no event.
             return;
@@ -28,19 +28,19 @@ final class ExternalMoneyEvents {
         boolean isExternal = isAnnouncedAsExternalMoney(after);
         if (wasExternal && (!isExternal || moved)) {
             OutboxWriter.publish(
-                    sql, "external.reversed", before, secondPaymentId(sql, before), OutflowState.REVERSED, now);
+                    tx, "external.reversed", before, secondPaymentId(tx, before), OutflowState.REVERSED, now);
         }
         Outflow is = Outflows.toOutflow(after);
         if (isExternal
                 && (!wasExternal
                         || moved
                         || !Objects.equals(Outflows.toOutflow(before).amount(), is.amount()))) {
-            OutboxWriter.publish(sql, "external.recorded", after, secondPaymentId(sql, after), is.state(), now);
+            OutboxWriter.publish(tx, "external.recorded", after, secondPaymentId(tx, after), is.state(), now);
         }
     }
 
-    private static @Nullable String secondPaymentId(DSLContext sql, OutflowsRecord row) {
-        return LockedPayment.lockExisting(sql, row.getCaller(), row.getPaymentId())
+    private static @Nullable String secondPaymentId(Tx tx, OutflowsRecord row) {
+        return LockedPayment.lockExisting(tx, row.getCaller(), row.getPaymentId())
                 .secondId();
     }
 

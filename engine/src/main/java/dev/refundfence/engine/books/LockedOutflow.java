@@ -1,4 +1,5 @@
 package dev.refundfence.engine.books;
+import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
 
@@ -20,7 +21,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import org.jooq.Condition;
-import org.jooq.DSLContext;
 import org.jooq.Query;
 import org.jooq.Record;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LockedOutflow {
 
-    private final DSLContext sql;
+    private final Tx tx;
     private final OutflowsRecord row;
     private final Instant now;
     private final OutflowsRecord rowAsLocked;
@@ -41,8 +41,8 @@ public final class LockedOutflow {
     private boolean needsNewLookup;
     private Instant newLookupAt;
 
-    private LockedOutflow(DSLContext sql, Record selected) {
-        this.sql = sql;
+    private LockedOutflow(Tx tx, Record selected) {
+        this.tx = tx;
         this.row = selected.into(OUTFLOWS);
         this.now = selected.get(DatabaseClock.NOW);
         this.newLookupAt = now;
@@ -50,23 +50,23 @@ public final class LockedOutflow {
     }
 
     /** Locks an existing outflow. The ID must have been read from this database. */
-    public static LockedOutflow lock(DSLContext sql, long id) {
-        lockPayment(sql, sql.fetchSingle(OUTFLOWS, OUTFLOWS.ID.eq(id)));
-        return Objects.requireNonNull(lock(sql, OUTFLOWS.ID.eq(id)));
+    public static LockedOutflow lock(Tx tx, long id) {
+        lockPayment(tx, tx.fetchSingle(OUTFLOWS, OUTFLOWS.ID.eq(id)));
+        return Objects.requireNonNull(lock(tx, OUTFLOWS.ID.eq(id)));
     }
 
     /**
      * Locks the outflow, and inserts it first if it is new. A new outflow does not lower the balance yet. Lock its payment before calling
      * this.
      */
-    public static LockedOutflow lockOrAdd(DSLContext sql, Origin origin, OutflowKind kind, String reference) {
+    public static LockedOutflow lockOrAdd(Tx tx, Origin origin, OutflowKind kind, String reference) {
         Condition which =
                 Outflows.ofAccount(origin.provider(), origin.account(), kind).and(OUTFLOWS.REFERENCE.eq(reference));
-        LockedOutflow known = lock(sql, which);
+        LockedOutflow known = lock(tx, which);
         if (known != null) {
             return known;
         }
-        Query insert = sql.insertInto(OUTFLOWS)
+        Query insert = tx.insertInto(OUTFLOWS)
                 .set(OUTFLOWS.PROVIDER, origin.provider())
                 .set(OUTFLOWS.PROVIDER_ACCOUNT, origin.account())
                 .set(OUTFLOWS.KIND, kind)
@@ -74,26 +74,26 @@ public final class LockedOutflow {
                 .set(OUTFLOWS.SOURCE, origin.source())
                 .set(OUTFLOWS.STATE, OutflowState.REVERSED);
         // The update changes nothing, but takes the exclusive lock. INSERT IGNORE would take a shared one and deadlock.
-        Inserts.orUpdate(sql, insert, OUTFLOWS.ATTEMPT, OUTFLOWS.ATTEMPT);
-        return Objects.requireNonNull(lock(sql, which));
+        Inserts.orUpdate(tx, insert, OUTFLOWS.ATTEMPT, OUTFLOWS.ATTEMPT);
+        return Objects.requireNonNull(lock(tx, which));
     }
 
-    private static @Nullable LockedOutflow lock(DSLContext sql, Condition which) {
-        LockedPayment.noteLockAndMayWait(sql);
-        LockedOutflow outflow = sql.select(OUTFLOWS.fields())
+    private static @Nullable LockedOutflow lock(Tx tx, Condition which) {
+        tx.noteLockAndMayWait();
+        LockedOutflow outflow = tx.select(OUTFLOWS.fields())
                 .select(DatabaseClock.NOW)
                 .from(OUTFLOWS)
                 .where(which)
                 .forUpdate()
-                .fetchOne(row -> new LockedOutflow(sql, row));
+                .fetchOne(row -> new LockedOutflow(tx, row));
         if (outflow != null) {
-            lockPayment(sql, outflow.row);
+            lockPayment(tx, outflow.row);
         }
         return outflow;
     }
 
-    private static @Nullable LockedPayment lockPayment(DSLContext sql, OutflowsRecord row) {
-        return row.getCaller() == null ? null : LockedPayment.lockExisting(sql, row.getCaller(), row.getPaymentId());
+    private static @Nullable LockedPayment lockPayment(Tx tx, OutflowsRecord row) {
+        return row.getCaller() == null ? null : LockedPayment.lockExisting(tx, row.getCaller(), row.getPaymentId());
     }
 
     /**
@@ -122,8 +122,8 @@ public final class LockedOutflow {
         row.setConfirmedAt(now);
         row.setBookedAt(now);
         return Inserts.orUpdate(
-                        payment.sql,
-                        payment.sql.insertInto(OUTFLOWS).set(row),
+                        payment.tx,
+                        payment.tx.insertInto(OUTFLOWS).set(row),
                         OUTFLOWS.ATTEMPT,
                         OUTFLOWS.ATTEMPT.plus(1))
                 == 1;
@@ -165,9 +165,9 @@ public final class LockedOutflow {
             Money stored = outflow().amount();
             if (status.proven() == null) {
                 updatePaymentAndAmountFromHint(report, origin, job);
-                PaymentReads.requestForOtherReportedPayments(sql, row, previousPaymentIds);
+                PaymentReads.requestForOtherReportedPayments(tx, row, previousPaymentIds);
                 PaymentReads.requestForOtherReportedPayments(
-                        sql, row, refutable ? report.providerPaymentIds() : List.of());
+                        tx, row, refutable ? report.providerPaymentIds() : List.of());
             }
             // An unverified "succeeded" does not support the operators' decision if its payment or amount differs from
             // theirs. Store it as "unknown", which triggers a lookup.
@@ -180,7 +180,7 @@ public final class LockedOutflow {
             return true;
         }
         linkToPayment(report.providerPaymentIds(), job, true);
-        PaymentReads.requestForOtherReportedPayments(sql, row, previousPaymentIds);
+        PaymentReads.requestForOtherReportedPayments(tx, row, previousPaymentIds);
         if (report.amount() != null) {
             setAmount(report.amount());
         }
@@ -245,7 +245,7 @@ public final class LockedOutflow {
             boolean preferPaymentIds = fromProvider
                     && job != null
                     && Outflows.identifiesAnotherRegisteredPayment(
-                            sql, row, report.providerPaymentIds(), job.getCaller(), job.getPaymentId());
+                            tx, row, report.providerPaymentIds(), job.getCaller(), job.getPaymentId());
             linkToPayment(report.providerPaymentIds(), job, preferPaymentIds);
         }
         boolean correctsOperators = fromProvider && row.getOverruled();
@@ -276,7 +276,7 @@ public final class LockedOutflow {
                 || !outflow().lowersBalance()
                 || (row.getCaller() != null
                         && Outflows.identifiesAnotherRegisteredPayment(
-                                sql, row, report.providerPaymentIds(), row.getCaller(), row.getPaymentId()));
+                                tx, row, report.providerPaymentIds(), row.getCaller(), row.getPaymentId()));
     }
 
     /**
@@ -303,13 +303,13 @@ public final class LockedOutflow {
             row.setOtherPaymentId(paymentIds.size() < 2 ? null : paymentIds.getLast());
             // Write the IDs before looking for the payment. If we miss a concurrent registration, it waits for this row
             // and then attaches the outflow itself.
-            sql.update(OUTFLOWS)
+            tx.update(OUTFLOWS)
                     .set(OUTFLOWS.PROVIDER_PAYMENT_ID, row.getProviderPaymentId())
                     .set(OUTFLOWS.OTHER_PAYMENT_ID, row.getOtherPaymentId())
                     .where(OUTFLOWS.ID.eq(row.getId()))
                     .execute();
             List<LockedPayment> payments =
-                    LockedPayment.lock(sql, row.getProvider(), row.getProviderAccount(), paymentIds);
+                    LockedPayment.lock(tx, row.getProvider(), row.getProviderAccount(), paymentIds);
             setPayment(payments.isEmpty() ? null : payments.getFirst().row);
             if (!Outflows.isRefundLinkTrusted(rowAsLocked)) {
                 unlinkFromRefund();
@@ -323,14 +323,14 @@ public final class LockedOutflow {
      * stays linked to its refund, so it opens a case and stops the replacement refund from being sent.
      */
     private boolean mayIdentifyPaymentOf(RefundJobsRecord job, List<String> paymentIds) {
-        PaymentsRecord payment = LockedPayment.lockExisting(sql, job.getCaller(), job.getPaymentId()).row;
+        PaymentsRecord payment = LockedPayment.lockExisting(tx, job.getCaller(), job.getPaymentId()).row;
         boolean wasSentToOldId = job.getFirstSentAt() != null
                 && payment.getIdCorrectedAt() != null
                 && job.getFirstSentAt().isBefore(payment.getIdCorrectedAt());
         return paymentIds.contains(payment.getProviderPaymentId())
                 || (wasSentToOldId
                         && !Outflows.identifiesAnotherRegisteredPayment(
-                                sql, row, paymentIds, job.getCaller(), job.getPaymentId()));
+                                tx, row, paymentIds, job.getCaller(), job.getPaymentId()));
     }
 
     /** Moves the outflow to this payment, and unlinks it from any refund of the previous payment. Pass null for an unregistered payment. */
@@ -399,7 +399,7 @@ public final class LockedOutflow {
         boolean isExternalRefund = row.getJobId() == null && outflow().lowersBalance();
         linkToRefund(job);
         row.setAssigned(row.getAssigned() || isExternalRefund);
-        Outflows.clearPayoutMarkOfRefund(sql, job);
+        Outflows.clearPayoutMarkOfRefund(tx, job);
         row.setBookedAt(at);
     }
 
@@ -504,12 +504,12 @@ public final class LockedOutflow {
             updatePaymentBalances(changed, moved);
             row.update();
         }
-        ExternalMoneyEvents.publish(sql, rowAsLocked, row, moved, now);
+        ExternalMoneyEvents.publish(tx, rowAsLocked, row, moved, now);
         return changed;
     }
 
     private void updatePaymentBalances(boolean changed, boolean moved) {
-        LockedPayment previous = lockPayment(sql, rowAsLocked);
+        LockedPayment previous = lockPayment(tx, rowAsLocked);
         if (previous != null && moved) {
             previous.markForRecount();
         }
@@ -545,7 +545,7 @@ public final class LockedOutflow {
 
     /** Null if the outflow's payment is unknown or not registered. */
     public @Nullable LockedPayment payment() {
-        return lockPayment(sql, row);
+        return lockPayment(tx, row);
     }
 
     private static List<String> paymentKey(OutflowsRecord row) {

@@ -1,4 +1,6 @@
 package dev.refundfence.engine.books;
+import dev.refundfence.engine.db.Tx;
+import java.util.Optional;
 
 import static dev.refundfence.engine.schema.Tables.PAYMENTS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
@@ -11,7 +13,6 @@ import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.Transactions;
-import dev.refundfence.engine.fence.WakeUps;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import dev.refundfence.engine.types.ReportSource;
 import dev.refundfence.refund.RefundState;
@@ -27,7 +28,6 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jooq.Condition;
-import org.jooq.DSLContext;
 import org.jooq.Record;
 import org.jooq.SelectWhereStep;
 import org.jooq.Table;
@@ -37,18 +37,18 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A payment that is locked for one transaction. Every transaction that can move or stop money takes this lock first, and then decides from
- * the payment's refunds and outflows ({@link PaymentBooks}). Before the commit, {@link #flush} stores the resulting balance and cases. Not
+ * the payment's refunds and outflows ({@link PaymentBooks}). Before the commit, {@link #recount} stores the resulting balance and cases. Not
  * thread-safe.
  *
  * <p>To avoid deadlocks, a transaction waits for a payment only if that is its first lock. For example, a webhook moves a refund from one payment to another,
  * and the second payment is already locked. Instead of waiting, the transaction restarts and locks both payments in ID order.
  */
-public final class LockedPayment {
+public final class LockedPayment implements Tx.PaymentLock {
 
     // The errors of FOR UPDATE NOWAIT on a locked row: 3572 in MySQL, and a lock-wait timeout in MariaDB.
     private static final Set<Integer> LOCK_BUSY_ERRORS = Set.of(3572, Transactions.LOCK_WAIT_TIMEOUT);
 
-    public final DSLContext sql;
+    public final Tx tx;
 
     /** The payment's row. Changes to it are written before the commit. */
     final PaymentsRecord row;
@@ -60,52 +60,44 @@ public final class LockedPayment {
     private final Set<PaymentChange> changes = EnumSet.noneOf(PaymentChange.class);
     private boolean needsRecount;
 
-    private LockedPayment(DSLContext sql, PaymentsRecord row, Instant lockedAt) {
-        this.sql = sql;
+    private LockedPayment(Tx tx, PaymentsRecord row, Instant lockedAt) {
+        this.tx = tx;
         this.row = row;
         this.lockedAt = lockedAt;
         this.asLocked = StoredPayment.of(row);
     }
 
-    private static final class TransactionLocks {
-        final Map<Payment.ProviderRef, LockedPayment> held = new HashMap<>();
-        boolean isFirstLock = true;
 
-        static TransactionLocks of(DSLContext sql) {
-            return (TransactionLocks) sql.data().computeIfAbsent(TransactionLocks.class, key -> new TransactionLocks());
-        }
+    private static Stream<LockedPayment> held(Tx tx) {
+        return tx.lockedPayments().map(LockedPayment.class::cast);
     }
 
-    /** Call this before taking a row lock. Returns true for the transaction's first lock. It must not wait for a payment after that. */
-    public static boolean noteLockAndMayWait(DSLContext sql) {
-        TransactionLocks locks = TransactionLocks.of(sql);
-        boolean isFirstLock = locks.isFirstLock;
-        locks.isFirstLock = false;
-        return isFirstLock;
+    private static Optional<LockedPayment> held(Tx tx, Payment.ProviderRef at) {
+        return held(tx).filter(payment -> payment.providerRef().equals(at)).findAny();
     }
 
     /** Locks the payment; null if this caller has no such payment. */
-    public static @Nullable LockedPayment lock(DSLContext sql, String caller, String paymentId) {
-        for (LockedPayment held : TransactionLocks.of(sql).held.values()) {
+    public static @Nullable LockedPayment lock(Tx tx, String caller, String paymentId) {
+        for (LockedPayment held : held(tx).toList()) {
             if (held.row.getCaller().equals(caller) && held.row.getPaymentId().equals(paymentId)) {
                 return held;
             }
         }
         Supplier<List<Payment.ProviderRef>> lockOnRestart =
-                () -> Stream.ofNullable(PaymentTables.find(sql, caller, paymentId))
+                () -> Stream.ofNullable(PaymentTables.find(tx, caller, paymentId))
                         .map(PaymentTables::providerRef)
                         .toList();
-        List<LockedPayment> found = lock(sql, PAYMENTS, PaymentTables.isPayment(caller, paymentId), lockOnRestart);
+        List<LockedPayment> found = lock(tx, PAYMENTS, PaymentTables.isPayment(caller, paymentId), lockOnRestart);
         return found.isEmpty() ? null : found.getFirst();
     }
 
-    public static LockedPayment lockExisting(DSLContext sql, String caller, String paymentId) {
-        return Objects.requireNonNull(lock(sql, caller, paymentId), "payments are never deleted");
+    public static LockedPayment lockExisting(Tx tx, String caller, String paymentId) {
+        return Objects.requireNonNull(lock(tx, caller, paymentId), "payments are never deleted");
     }
 
     /** Locks the payment with this ID at the provider; null if it is not registered. */
-    public static @Nullable LockedPayment lock(DSLContext sql, Payment.ProviderRef at) {
-        List<LockedPayment> found = lock(sql, at.provider(), at.account(), List.of(at.providerPaymentId()));
+    public static @Nullable LockedPayment lock(Tx tx, Payment.ProviderRef at) {
+        List<LockedPayment> found = lock(tx, at.provider(), at.account(), List.of(at.providerPaymentId()));
         return found.isEmpty() ? null : found.getFirst();
     }
 
@@ -114,15 +106,15 @@ public final class LockedPayment {
      * transaction.
      */
     public static List<LockedPayment> lock(
-            DSLContext sql, String provider, String account, Collection<String> providerPaymentIds) {
-        Map<Payment.ProviderRef, LockedPayment> held = TransactionLocks.of(sql).held;
+            Tx tx, String provider, String account, Collection<String> providerPaymentIds) {
+        
         List<Payment.ProviderRef> refs = providerPaymentIds.stream()
                 .distinct()
                 .sorted()
                 .map(id -> new Payment.ProviderRef(provider, account, id))
                 .toList();
         List<Payment.ProviderRef> missing =
-                refs.stream().filter(at -> !held.containsKey(at)).toList();
+                refs.stream().filter(at -> held(tx, at).isEmpty()).toList();
         if (!missing.isEmpty()) {
             Condition which = DSL.and(
                     PAYMENTS.PROVIDER.eq(provider),
@@ -130,24 +122,24 @@ public final class LockedPayment {
                     PAYMENTS.PROVIDER_PAYMENT_ID.in(missing.stream()
                             .map(Payment.ProviderRef::providerPaymentId)
                             .toList()));
-            lock(sql, PAYMENTS.forceIndex("uk_payments_one_owner"), which, () -> missing);
+            lock(tx, PAYMENTS.forceIndex("uk_payments_one_owner"), which, () -> missing);
         }
-        return refs.stream().filter(held::containsKey).map(held::get).toList();
+        return refs.stream().flatMap(at -> held(tx, at).stream()).toList();
     }
 
     private static List<LockedPayment> lock(
-            DSLContext sql, Table<?> from, Condition which, Supplier<List<Payment.ProviderRef>> lockOnRestart) {
-        boolean mayWait = noteLockAndMayWait(sql);
+            Tx tx, Table<?> from, Condition which, Supplier<List<Payment.ProviderRef>> lockOnRestart) {
+        boolean mayWait = tx.noteLockAndMayWait();
         try {
-            var lock = selectWithTime(sql, from).where(which).forUpdate();
-            return (mayWait ? lock : lock.noWait()).fetch(row -> hold(sql, row));
+            var lock = selectWithTime(tx, from).where(which).forUpdate();
+            return (mayWait ? lock : lock.noWait()).fetch(row -> hold(tx, row));
         } catch (DataAccessException e) {
             if (mayWait || !LOCK_BUSY_ERRORS.contains(Transactions.errorCode(e))) {
                 throw e;
             }
             // All payments of one transaction belong to the same provider account.
             List<Payment.ProviderRef> all = Stream.concat(
-                            lockOnRestart.get().stream(), TransactionLocks.of(sql).held.keySet().stream())
+                            lockOnRestart.get().stream(), held(tx).map(LockedPayment::providerRef))
                     .toList();
             List<String> ids =
                     all.stream().map(Payment.ProviderRef::providerPaymentId).toList();
@@ -158,17 +150,17 @@ public final class LockedPayment {
         }
     }
 
-    private static SelectWhereStep<Record> selectWithTime(DSLContext sql, Table<?> payments) {
-        return sql.select(PAYMENTS.fields()).select(DatabaseClock.NOW).from(payments);
+    private static SelectWhereStep<Record> selectWithTime(Tx tx, Table<?> payments) {
+        return tx.select(PAYMENTS.fields()).select(DatabaseClock.NOW).from(payments);
     }
 
     /** Returns the object for a row that this transaction has locked. There is exactly one object per row and transaction. */
-    private static LockedPayment hold(DSLContext sql, Record selected) {
+    private static LockedPayment hold(Tx tx, Record selected) {
         PaymentsRecord row = selected.into(PAYMENTS);
         Instant now = selected.get(DatabaseClock.NOW);
-        return TransactionLocks.of(sql).held.computeIfAbsent(PaymentTables.providerRef(row), at -> {
-            var payment = new LockedPayment(sql, row, now);
-            Transactions.beforeCommit(sql, payment::beforeCommit);
+        return held(tx, PaymentTables.providerRef(row)).orElseGet(() -> {
+            var payment = new LockedPayment(tx, row, now);
+            tx.addLockedPayment(payment);
             return payment;
         });
     }
@@ -177,25 +169,25 @@ public final class LockedPayment {
      * Stores a new payment, and applies what the provider reported about it before its registration, such as refunds and disputes. Throws
      * {@link DuplicateKeyException} if the caller's ID or the provider's ID of the payment is registered already.
      */
-    public static StoredPayment insert(DSLContext sql, Payment payment, FieldsFromFile fromFile) {
-        noteLockAndMayWait(sql);
+    public static StoredPayment insert(Tx tx, Payment payment, FieldsFromFile fromFile) {
+        tx.noteLockAndMayWait();
         PaymentsRecord row = PaymentTables.newRow(payment);
         row.setIdFromFile(fromFile.id());
         row.setAmountFromFile(fromFile.amount());
-        sql.insertInto(PAYMENTS)
+        tx.insertInto(PAYMENTS)
                 .set(row)
                 .set(PAYMENTS.CREATED_AT, DatabaseClock.NOW)
                 .execute();
-        return applyEarlierReports(sql, payment.providerRef())
-                ? lockExisting(sql, row.getCaller(), row.getPaymentId()).snapshot()
+        return applyEarlierReports(tx, payment.providerRef())
+                ? lockExisting(tx, row.getCaller(), row.getPaymentId()).snapshot()
                 : StoredPayment.of(row);
     }
 
     /** Applies the reports that arrived for this provider ID before the payment was registered. Returns whether there were any. */
-    private static boolean applyEarlierReports(DSLContext sql, Payment.ProviderRef at) {
-        boolean any = Outflows.attachEarlierOutflows(sql, at);
-        any |= PaymentReads.applyRequestFromBeforeRegistration(sql, at);
-        any |= Disputes.applyEarlierReports(sql, at);
+    private static boolean applyEarlierReports(Tx tx, Payment.ProviderRef at) {
+        boolean any = Outflows.attachEarlierOutflows(tx, at);
+        any |= PaymentReads.applyRequestFromBeforeRegistration(tx, at);
+        any |= Disputes.applyEarlierReports(tx, at);
         return any;
     }
 
@@ -222,27 +214,26 @@ public final class LockedPayment {
                 if (books.isOfSentRefund(reported)) {
                     continue;
                 }
-                LockedOutflow outflow = LockedOutflow.lock(sql, reported.id());
+                LockedOutflow outflow = LockedOutflow.lock(tx, reported.id());
                 outflow.detachFromPayment(row.getProviderPaymentId());
                 outflow.save();
             }
             row.setDisputeOpen(false);
             row.setProviderLimitMinor(null);
 
-            TransactionLocks.of(sql).held.remove(providerRef());
-            TransactionLocks.of(sql).held.put(payment.providerRef(), this);
+            
         }
         if (moves || !Objects.equals(payment.seller(), row.getSeller())) {
-            row.setIdCorrectedAt(DatabaseClock.read(sql));
+            row.setIdCorrectedAt(DatabaseClock.read(tx));
             // A read of the old payment may be in progress. Its result must not allow a send.
             PaymentReads.invalidateRunningReads(this);
         }
         copyRegistrationToRow(row, payment);
         note(PaymentChange.REGISTRATION);
         markForRecount();
-        flush();
+        recount();
         if (moves) {
-            applyEarlierReports(sql, payment.providerRef());
+            applyEarlierReports(tx, payment.providerRef());
         }
     }
 
@@ -262,13 +253,13 @@ public final class LockedPayment {
         row.setMarkedDisputed(false);
         replaceRegistration(was.asMovedAwayBy(resolutionId));
 
-        LockedPayment placeholder = lock(sql, caller.value(), was.paymentId());
+        LockedPayment placeholder = lock(tx, caller.value(), was.paymentId());
         if (placeholder == null) {
-            insert(sql, moved, new FieldsFromFile(before.getIdFromFile(), before.getAmountFromFile()));
+            insert(tx, moved, new FieldsFromFile(before.getIdFromFile(), before.getAmountFromFile()));
         } else {
             placeholder.replaceRegistration(moved);
         }
-        LockedPayment target = lockExisting(sql, caller.value(), was.paymentId());
+        LockedPayment target = lockExisting(tx, caller.value(), was.paymentId());
 
         target.setMarkedDisputed(before.getMarkedDisputed());
         // A read that started before the move would find the new row by its provider ID. It must not count as current.
@@ -296,10 +287,10 @@ public final class LockedPayment {
      */
     public boolean trySetSecondId(String secondId) {
         row.setSecondId(secondId);
-        flush();
+        recount();
         // The unique key does not cover the first ID of a payment that has two IDs, so check that here. Checking after
         // the update is safe from races, because the update stops new payments from taking the ID.
-        return PaymentTables.find(sql, row.getCaller(), secondId) == null;
+        return PaymentTables.find(tx, row.getCaller(), secondId) == null;
     }
 
     /** Records that the caller has confirmed the fields that came from a file. Later registrations can no longer correct them. */
@@ -326,7 +317,7 @@ public final class LockedPayment {
 
     /** Returns the payment and its balance, including the changes that this transaction has made so far. */
     public StoredPayment snapshot() {
-        flush();
+        recount();
         return StoredPayment.of(row);
     }
 
@@ -348,17 +339,17 @@ public final class LockedPayment {
 
     /** Like {@link #books()}, but always loads the refund with this ID individually. The ID may be null. */
     PaymentBooks books(@Nullable Long refundId) {
-        return canLoadRefundsAsSum() ? PaymentTables.booksWithMostRefundsAsSum(sql, row, refundId) : allBooks();
+        return canLoadRefundsAsSum() ? PaymentTables.booksWithMostRefundsAsSum(tx, row, refundId) : allBooks();
     }
 
     /** Like {@link #books(Long)}, for a refund whose row is already loaded. */
     public PaymentBooks booksAround(PaymentBooks.Refund stored) {
-        return canLoadRefundsAsSum() ? PaymentTables.booksWithMostRefundsAsSum(sql, row, stored) : allBooks();
+        return canLoadRefundsAsSum() ? PaymentTables.booksWithMostRefundsAsSum(tx, row, stored) : allBooks();
     }
 
     /** Like {@link #books()}, but loads every refund individually. */
     public CompleteBooks allBooks() {
-        return PaymentTables.readBooks(sql, row);
+        return PaymentTables.readBooks(tx, row);
     }
 
     /** Whether {@link #books()} reads only a few rows, however many refunds the payment has had. */
@@ -384,7 +375,7 @@ public final class LockedPayment {
         }
     }
 
-    /** Makes {@link #flush} recompute the balance and cases from all rows. For changes that {@link #applyRefundChange} cannot apply. */
+    /** Makes {@link #recount} recompute the balance and cases from all rows. For changes that {@link #applyRefundChange} cannot apply. */
     public void markForRecount() {
         needsRecount = true;
     }
@@ -393,10 +384,11 @@ public final class LockedPayment {
      * Writes the balance and the cases. This runs automatically before every commit. Call it yourself only to read the results in the same
      * transaction.
      */
-    public void flush() {
+    @Override
+public void recount() {
         if (needsRecount) {
             CompleteBooks all = allBooks();
-            Cases.replaceStoredCases(sql, row, all.cases());
+            Cases.replaceStoredCases(tx, row, all.cases());
             long deductedBefore = deductedMinor();
             PaymentTables.setBalance(row, all);
             if (deductedMinor() < deductedBefore) {
@@ -411,7 +403,7 @@ public final class LockedPayment {
         }
         PaymentReads.pollWhileDisputed(this);
         if (row.touched()) {
-            sql.update(PAYMENTS)
+            tx.update(PAYMENTS)
                     .set(row)
                     .where(PaymentTables.isPayment(row.getCaller(), row.getPaymentId()))
                     .execute();
@@ -429,7 +421,7 @@ public final class LockedPayment {
      * its ID, and operators dismiss the declared copy. The webhook's copy must then stop the send as a possible duplicate.
      */
     public void subtractFromSeenAmount(long jobId, long minor) {
-        sql.update(REFUND_JOBS)
+        tx.update(REFUND_JOBS)
                 .set(REFUND_JOBS.SEEN_MINOR, DSL.greatest(REFUND_JOBS.SEEN_MINOR.minus(minor), DSL.inline(0L)))
                 .where(REFUND_JOBS.ID.eq(jobId), REFUND_JOBS.STATE.ne(RefundState.PAID_ANOTHER_WAY))
                 .execute();
@@ -447,7 +439,7 @@ public final class LockedPayment {
         for (PaymentBooks.Refund refund : books.refunds()) {
             if (refund.seenMinor() > 0 && refund.state() != RefundState.PAID_ANOTHER_WAY) {
                 long externalMinor = books.duplicateRule().externalTo(refund).minor();
-                sql.update(REFUND_JOBS)
+                tx.update(REFUND_JOBS)
                         .set(REFUND_JOBS.SEEN_MINOR, externalMinor)
                         .where(REFUND_JOBS.ID.eq(refund.id()), REFUND_JOBS.SEEN_MINOR.gt(externalMinor))
                         .execute();
@@ -470,14 +462,12 @@ public final class LockedPayment {
         note(PaymentChange.CAPTURE);
     }
 
-    private void beforeCommit() {
-        flush();
+    /** What this transaction has changed that may concern the payment's open refunds; empty if it has none. Call {@link #recount} first. */
+    public Set<PaymentChange> changesForOpenRefunds() {
         if (Disputes.isDisputed(row) != asLocked.disputed()) {
             note(PaymentChange.DISPUTED);
         }
         // Every open refund reserves its amount.
-        if (!changes.isEmpty() && row.getReservedMinor() > 0) {
-            WakeUps.paymentChanged(this, Set.copyOf(changes));
-        }
+        return row.getReservedMinor() > 0 ? Set.copyOf(changes) : Set.of();
     }
 }

@@ -1,4 +1,5 @@
 package dev.refundfence.engine.books;
+import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
 import static dev.refundfence.engine.schema.Tables.PAYMENTS;
@@ -22,7 +23,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jooq.Condition;
-import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,8 +57,8 @@ public final class Outflows {
     }
 
     /** Finds a refund by its provider refund ID, without a lock. Returns null if no such refund was ever reported. */
-    public static @Nullable OutflowsRecord findRefund(DSLContext sql, String provider, String account, String id) {
-        return sql.fetchOne(OUTFLOWS, hasReference(provider, account, OutflowKind.REFUND, id));
+    public static @Nullable OutflowsRecord findRefund(Tx tx, String provider, String account, String id) {
+        return tx.fetchOne(OUTFLOWS, hasReference(provider, account, OutflowKind.REFUND, id));
     }
 
     /** Whether the outflow's {@code job_id} can be trusted. False if it comes only from an unverified settlement line or operator entry. */
@@ -70,8 +70,8 @@ public final class Outflows {
     }
 
     static boolean identifiesAnotherRegisteredPayment(
-            DSLContext sql, OutflowsRecord row, List<String> providerPaymentIds, String caller, String paymentId) {
-        return sql.fetchExists(
+            Tx tx, OutflowsRecord row, List<String> providerPaymentIds, String caller, String paymentId) {
+        return tx.fetchExists(
                 PAYMENTS,
                 PAYMENTS.PROVIDER.eq(row.getProvider()),
                 PAYMENTS.PROVIDER_ACCOUNT.eq(row.getProviderAccount()),
@@ -125,8 +125,8 @@ public final class Outflows {
     }
 
     /** Clears {@code booked_at} on the outflow that was recorded as paying this refund. The refund must be locked. */
-    public static void clearPayoutMarkOfRefund(DSLContext sql, RefundJobsRecord job) {
-        sql.update(OUTFLOWS)
+    public static void clearPayoutMarkOfRefund(Tx tx, RefundJobsRecord job) {
+        tx.update(OUTFLOWS)
                 .setNull(OUTFLOWS.BOOKED_AT)
                 .where(ofPayment(job.getCaller(), job.getPaymentId()), OUTFLOWS.JOB_ID.eq(job.getId()))
                 .and(OUTFLOWS.BOOKED_AT.isNotNull())
@@ -141,7 +141,7 @@ public final class Outflows {
     public static void flagCallerReportedChargebacks(LockedPayment payment) {
         for (Outflow loss : payment.books().outflows()) {
             if (loss.isCallerReportedChargeback() && loss.lowersBalance()) {
-                LockedOutflow outflow = LockedOutflow.lock(payment.sql, loss.id());
+                LockedOutflow outflow = LockedOutflow.lock(payment.tx, loss.id());
                 outflow.setStatusAfterHint(
                         outflow.outflow().status().afterHint(ReportedRefund.Status.FAILED, false, true, outflow.now()));
                 outflow.save();
@@ -194,17 +194,17 @@ public final class Outflows {
     static void reversePlaceholderDispute(LockedPayment payment) {
         PaymentsRecord row = payment.row;
         String reference = Outflow.unexplainedReference(row.getProviderPaymentId(), PaymentHint.ANY_DISPUTE);
-        Long id = payment.sql.fetchValue(
+        Long id = payment.tx.fetchValue(
                 OUTFLOWS.ID,
                 hasReference(row.getProvider(), row.getProviderAccount(), OutflowKind.UNEXPLAINED, reference)
                         .and(OUTFLOWS.STATE.eq(OutflowState.REPORTED)));
         if (id != null) {
-            reverse(payment.sql, id);
+            reverse(payment.tx, id);
         }
     }
 
-    private static void reverse(DSLContext sql, long id) {
-        LockedOutflow outflow = LockedOutflow.lock(sql, id);
+    private static void reverse(Tx tx, long id) {
+        LockedOutflow outflow = LockedOutflow.lock(tx, id);
         outflow.setStatus(OutflowStatus.NONE);
         outflow.save();
     }
@@ -235,7 +235,7 @@ public final class Outflows {
         if (payment.books().hasUndecidedUnexplainedAmount(total)) {
             applyPaymentHint(payment, origin, new PaymentHint(List.of(), total));
             LockedOutflow excess = LockedOutflow.lockOrAdd(
-                    payment.sql, origin, OutflowKind.UNEXPLAINED, payment.row.getProviderPaymentId());
+                    payment.tx, origin, OutflowKind.UNEXPLAINED, payment.row.getProviderPaymentId());
             excess.setStatus(excess.outflow().status().withOverdueHint());
             excess.save();
         }
@@ -245,16 +245,16 @@ public final class Outflows {
      * Handles an event saying that a payment was never collected. The whole payment is recorded as an outflow, so that nothing can be
      * refunded. If the payment is not registered yet, the outflow is attached when it is.
      */
-    public static void recordUncollected(DSLContext sql, Origin from, WebhookMessage.Uncollected event) {
+    public static void recordUncollected(Tx tx, Origin from, WebhookMessage.Uncollected event) {
         Origin origin = from.with(ReportSource.UNCOLLECTED);
         String id = event.providerPaymentId();
         String reference = Outflow.unexplainedReference(id, event.eventType());
         LockedPayment payment =
-                LockedPayment.lock(sql, new Payment.ProviderRef(origin.provider(), origin.account(), id));
+                LockedPayment.lock(tx, new Payment.ProviderRef(origin.provider(), origin.account(), id));
         if (payment != null && !isUncapturedRemainder(event.amount(), payment.row)) {
             recordUnexplainedOutflow(payment, origin, reference, null);
         } else if (payment == null && event.wasAuthorised()) {
-            LockedOutflow orphan = LockedOutflow.lockOrAdd(sql, origin, OutflowKind.UNEXPLAINED, reference);
+            LockedOutflow orphan = LockedOutflow.lockOrAdd(tx, origin, OutflowKind.UNEXPLAINED, reference);
             orphan.applyReport(
                     new ReportedRefund(reference, List.of(id), event.amount(), Status.UNKNOWN), origin, null);
             orphan.save();
@@ -263,11 +263,11 @@ public final class Outflows {
 
     /** Reverses the outflow that {@link #recordUncollected} has added, even if operators have confirmed it meanwhile. */
     public static void reverseUncollected(
-            DSLContext sql, String provider, String account, WebhookMessage.Collected event) {
+            Tx tx, String provider, String account, WebhookMessage.Collected event) {
         String reference = Outflow.unexplainedReference(event.providerPaymentId(), event.eventType());
-        Long id = sql.fetchValue(OUTFLOWS.ID, hasReference(provider, account, OutflowKind.UNEXPLAINED, reference));
+        Long id = tx.fetchValue(OUTFLOWS.ID, hasReference(provider, account, OutflowKind.UNEXPLAINED, reference));
         if (id != null) {
-            reverse(sql, id);
+            reverse(tx, id);
         }
     }
 
@@ -283,7 +283,7 @@ public final class Outflows {
 
     private static void recordUnexplainedOutflow(
             LockedPayment payment, Origin origin, String reference, @Nullable Money unexplained) {
-        LockedOutflow outflow = LockedOutflow.lockOrAdd(payment.sql, origin, OutflowKind.UNEXPLAINED, reference);
+        LockedOutflow outflow = LockedOutflow.lockOrAdd(payment.tx, origin, OutflowKind.UNEXPLAINED, reference);
         Outflow was = outflow.outflow();
         outflow.setPayment(payment.row);
         if (!was.lowersBalance()
@@ -299,11 +299,11 @@ public final class Outflows {
     }
 
     /** Attaches the outflows that were reported before this transaction registered the payment. Returns whether there are any. */
-    static boolean attachEarlierOutflows(DSLContext sql, Payment.ProviderRef at) {
+    static boolean attachEarlierOutflows(Tx tx, Payment.ProviderRef at) {
         // FOR UPDATE waits for an outflow that is being stored. UNION instead of OR, so that each half locks by its own
         // index.
         String half = "(SELECT id, provider, provider_account, caller FROM outflows WHERE %s = ? FOR UPDATE)";
-        List<Long> ids = sql
+        List<Long> ids = tx
                 .fetch(
                         half.formatted("provider_payment_id") + " UNION " + half.formatted("other_payment_id"),
                         at.providerPaymentId(),
@@ -314,8 +314,8 @@ public final class Outflows {
                 .map(row -> row.get(0, Long.class))
                 .toList();
         for (long id : ids) {
-            LockedOutflow outflow = LockedOutflow.lock(sql, id);
-            LockedPayment locked = Objects.requireNonNull(LockedPayment.lock(sql, at));
+            LockedOutflow outflow = LockedOutflow.lock(tx, id);
+            LockedPayment locked = Objects.requireNonNull(LockedPayment.lock(tx, at));
             PaymentsRecord payment = locked.row;
             boolean isUncollected = outflow.outflow().source() == ReportSource.UNCOLLECTED;
             if (isUncollected && isUncapturedRemainder(outflow.outflow().amount(), payment)) {

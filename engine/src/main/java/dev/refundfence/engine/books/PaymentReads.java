@@ -1,4 +1,5 @@
 package dev.refundfence.engine.books;
+import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.READ_REQUESTS;
 import static dev.refundfence.engine.schema.Tables.REFUND_ATTEMPTS;
@@ -22,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,7 +47,7 @@ public final class PaymentReads {
 
     /** Schedules a read and stops the payment's sends. They resume when a read accounts for all the money, or when operators allow it. */
     public static void requestAndStopSends(LockedPayment payment) {
-        insertRequest(payment.sql, payment.providerRef());
+        insertRequest(payment.tx, payment.providerRef());
         invalidateRunningReads(payment);
         scheduleInBackground(payment);
         payment.markForRecount();
@@ -78,7 +78,7 @@ public final class PaymentReads {
      * explain the total.
      */
     private static @Nullable Instant leaseOfRunningSend(LockedPayment payment, long amountMinor) {
-        return payment.sql
+        return payment.tx
                 .select(REFUND_JOBS.LEASE_UNTIL)
                 .from(REFUND_JOBS.forceIndex("ix_refund_jobs_payment"))
                 .straightJoin(REFUND_ATTEMPTS)
@@ -100,7 +100,7 @@ public final class PaymentReads {
         if (!leaseUntil.equals(payment.row.getReadDueAt())) {
             return;
         }
-        payment.flush();
+        payment.recount();
         if (hasSucceeded && payment.row.getReservedMinor() == 0 && payment.row.getExternalMinor() == 0) {
             payment.row.setReadDueAt(null);
         } else {
@@ -109,19 +109,19 @@ public final class PaymentReads {
     }
 
     /** Like {@link #requestAndStopSends}, for a payment that is not registered yet. The request takes effect on registration. */
-    public static void requestOnceRegistered(DSLContext sql, Payment.ProviderRef at) {
-        insertRequest(sql, at);
+    public static void requestOnceRegistered(Tx tx, Payment.ProviderRef at) {
+        insertRequest(tx, at);
         // Look for the payment again, because a concurrent registration may have missed this request.
-        Optional.ofNullable(LockedPayment.lock(sql, at)).ifPresent(PaymentReads::requestAndStopSends);
+        Optional.ofNullable(LockedPayment.lock(tx, at)).ifPresent(PaymentReads::requestAndStopSends);
     }
 
     /**
      * Requests a read of each payment with these IDs, except the payment that the outflow {@code row} is attached to. Reports disagree
      * about which payment this money left, and it is deducted from only one of them.
      */
-    static void requestForOtherReportedPayments(DSLContext sql, OutflowsRecord row, List<String> providerPaymentIds) {
+    static void requestForOtherReportedPayments(Tx tx, OutflowsRecord row, List<String> providerPaymentIds) {
         List<LockedPayment> payments =
-                LockedPayment.lock(sql, row.getProvider(), row.getProviderAccount(), providerPaymentIds);
+                LockedPayment.lock(tx, row.getProvider(), row.getProviderAccount(), providerPaymentIds);
         payments.stream()
                 .filter(payment -> !(payment.row.getCaller().equals(row.getCaller())
                         && payment.row.getPaymentId().equals(row.getPaymentId())))
@@ -130,21 +130,21 @@ public final class PaymentReads {
             providerPaymentIds.stream()
                     .filter(id -> !Outflows.paymentIds(row).contains(id))
                     .forEach(id -> requestOnceRegistered(
-                            sql, new Payment.ProviderRef(row.getProvider(), row.getProviderAccount(), id)));
+                            tx, new Payment.ProviderRef(row.getProvider(), row.getProviderAccount(), id)));
         }
     }
 
     /** Applies a {@link #requestOnceRegistered} to the payment that this transaction has registered. Returns whether there was one. */
-    static boolean applyRequestFromBeforeRegistration(DSLContext sql, Payment.ProviderRef at) {
+    static boolean applyRequestFromBeforeRegistration(Tx tx, Payment.ProviderRef at) {
         // FOR UPDATE waits for a request that another transaction is storing.
-        boolean isRequested = sql.selectOne()
+        boolean isRequested = tx.selectOne()
                         .from(READ_REQUESTS)
                         .where(PaymentTables.isPayment(READ_REQUESTS, at))
                         .forUpdate()
                         .fetchOne()
                 != null;
         if (isRequested) {
-            requestAndStopSends(Objects.requireNonNull(LockedPayment.lock(sql, at)));
+            requestAndStopSends(Objects.requireNonNull(LockedPayment.lock(tx, at)));
         }
         return isRequested;
     }
@@ -169,7 +169,7 @@ public final class PaymentReads {
 
     /** Undoes {@link #requestAndStopSends}, so that the payment's refunds can be sent again. */
     public static void endRequestAndResumeSends(LockedPayment payment) {
-        if (payment.sql
+        if (payment.tx
                         .deleteFrom(READ_REQUESTS)
                         .where(PaymentTables.isPayment(READ_REQUESTS, payment.providerRef()))
                         .execute()
@@ -178,20 +178,20 @@ public final class PaymentReads {
         }
     }
 
-    static PaymentBooks.ReadState readRequestState(DSLContext sql, PaymentsRecord payment) {
-        return readRequestStates(sql, List.of(payment))
+    static PaymentBooks.ReadState readRequestState(Tx tx, PaymentsRecord payment) {
+        return readRequestStates(tx, List.of(payment))
                 .getOrDefault(PaymentTables.providerRef(payment), PaymentBooks.ReadState.NOT_NEEDED);
     }
 
     /** Leaves out the payments that have no read request. */
     static Map<Payment.ProviderRef, PaymentBooks.ReadState> readRequestStates(
-            DSLContext sql, List<PaymentsRecord> payments) {
+            Tx tx, List<PaymentsRecord> payments) {
         // Requesting a read raises read_version, so a payment with version 0 has no read request and needs no query.
         List<PaymentsRecord> requested =
                 payments.stream().filter(row -> row.getReadVersion() != 0).toList();
         return requested.isEmpty()
                 ? Map.of()
-                : sql.selectFrom(READ_REQUESTS)
+                : tx.selectFrom(READ_REQUESTS)
                         .where(PaymentTables.isAnyPayment(READ_REQUESTS, requested))
                         .fetchMap(
                                 row -> new Payment.ProviderRef(
@@ -214,10 +214,10 @@ public final class PaymentReads {
      * read becomes a case for operators.
      */
     public Optional<Claim> claim(String caller, String paymentId, ProviderContract contract) {
-        return transactions.write(sql -> {
-            LockedPayment payment = LockedPayment.lockExisting(sql, caller, paymentId);
+        return transactions.write(tx -> {
+            LockedPayment payment = LockedPayment.lockExisting(tx, caller, paymentId);
             PaymentsRecord row = payment.row;
-            Instant now = DatabaseClock.read(sql);
+            Instant now = DatabaseClock.read(tx);
             if (row.getReadDueAt() == null || row.getReadDueAt().isAfter(now)) {
                 return Optional.empty();
             }
@@ -225,7 +225,7 @@ public final class PaymentReads {
             // payment's sends, but not to poll a dispute.
             if (!contract.capabilities().readsPayment()
                     && (!contract.canReadRefundsOfPayment()
-                            || readRequestState(sql, row) == PaymentBooks.ReadState.NOT_NEEDED)) {
+                            || readRequestState(tx, row) == PaymentBooks.ReadState.NOT_NEEDED)) {
                 row.setReadDueAt(null);
                 markRequestOverdue(payment);
                 return Optional.empty();
@@ -243,8 +243,8 @@ public final class PaymentReads {
      *     again
      */
     public void finish(Claim claim, PaymentRead read, boolean isTemporaryFailure, ProviderContract contract) {
-        transactions.write(sql -> {
-            LockedPayment payment = LockedPayment.lock(sql, claim.payment().providerRef());
+        transactions.write(tx -> {
+            LockedPayment payment = LockedPayment.lock(tx, claim.payment().providerRef());
             if (payment == null) {
                 // The caller has corrected the payment's provider ID during the read.
                 return false;
@@ -255,8 +255,8 @@ public final class PaymentReads {
             } else if (read instanceof PaymentRead.Described && payment.row.getReadVersion() == claim.version()) {
                 endRequestAndResumeSends(payment);
             }
-            Instant now = DatabaseClock.read(sql);
-            Instant requestedAt = sql.fetchValue(
+            Instant now = DatabaseClock.read(tx);
+            Instant requestedAt = tx.fetchValue(
                     READ_REQUESTS.REQUESTED_AT,
                     PaymentTables.isPayment(READ_REQUESTS, claim.payment().providerRef()));
             if (requestedAt != null
@@ -303,7 +303,7 @@ public final class PaymentReads {
     }
 
     private static void markRequestOverdue(LockedPayment payment) {
-        int marked = payment.sql
+        int marked = payment.tx
                 .update(READ_REQUESTS)
                 .set(READ_REQUESTS.OVERDUE, true)
                 .where(PaymentTables.isPayment(READ_REQUESTS, payment.providerRef()), READ_REQUESTS.OVERDUE.isFalse())
@@ -313,9 +313,9 @@ public final class PaymentReads {
         }
     }
 
-    private static void insertRequest(DSLContext sql, Payment.ProviderRef at) {
+    private static void insertRequest(Tx tx, Payment.ProviderRef at) {
         // The update changes nothing, but takes the exclusive lock. INSERT IGNORE would take a shared one and deadlock.
-        sql.execute(
+        tx.execute(
                 "INSERT INTO read_requests (provider, provider_account, provider_payment_id, requested_at)"
                         + " VALUES (?, ?, ?, UTC_TIMESTAMP(6)) ON DUPLICATE KEY UPDATE overdue = overdue",
                 at.provider(),

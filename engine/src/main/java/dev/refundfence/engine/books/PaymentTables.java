@@ -1,4 +1,5 @@
 package dev.refundfence.engine.books;
+import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
 import static dev.refundfence.engine.schema.Tables.PAYMENTS;
@@ -25,7 +26,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jooq.Condition;
-import org.jooq.DSLContext;
 import org.jooq.DataType;
 import org.jooq.Field;
 import org.jooq.Record;
@@ -111,8 +111,8 @@ public final class PaymentTables {
     }
 
     /** Reads the caller's registered payments among these IDs, without a lock. */
-    public static List<PaymentsRecord> findAll(DSLContext sql, String caller, Collection<String> paymentIds) {
-        return sql.fetch(PAYMENTS, PAYMENTS.CALLER.eq(caller), PAYMENTS.PAYMENT_ID.in(paymentIds));
+    public static List<PaymentsRecord> findAll(Tx tx, String caller, Collection<String> paymentIds) {
+        return tx.fetch(PAYMENTS, PAYMENTS.CALLER.eq(caller), PAYMENTS.PAYMENT_ID.in(paymentIds));
     }
 
     public static Payment.ProviderRef providerRef(PaymentsRecord payment) {
@@ -152,21 +152,21 @@ public final class PaymentTables {
     }
 
     /** Reads the payment without a lock, so never base a decision about money on the result. Null if this caller has no such payment. */
-    public static @Nullable PaymentsRecord find(DSLContext sql, String caller, String paymentId) {
-        return sql.selectFrom(PAYMENTS).where(isPayment(caller, paymentId)).fetchOne();
+    public static @Nullable PaymentsRecord find(Tx tx, String caller, String paymentId) {
+        return tx.selectFrom(PAYMENTS).where(isPayment(caller, paymentId)).fetchOne();
     }
 
     /** Like {@link #find}, but also matches a payment's second ID. An ID never identifies more than one payment of a caller. */
-    public static @Nullable PaymentsRecord findByEitherId(DSLContext sql, String caller, String paymentId) {
-        return sql.selectFrom(PAYMENTS)
+    public static @Nullable PaymentsRecord findByEitherId(Tx tx, String caller, String paymentId) {
+        return tx.selectFrom(PAYMENTS)
                 .where(isPayment(caller, paymentId))
                 .unionAll(DSL.selectFrom(PAYMENTS).where(hasSecondId(caller, List.of(paymentId))))
                 .fetchOne();
     }
 
     /** The ID under which a payment with this second ID is stored. Any other ID is returned unchanged. */
-    public static String storedId(DSLContext sql, String caller, String paymentId) {
-        return sql.select(PAYMENTS.PAYMENT_ID)
+    public static String storedId(Tx tx, String caller, String paymentId) {
+        return tx.select(PAYMENTS.PAYMENT_ID)
                 .from(PAYMENTS)
                 .where(hasSecondId(caller, List.of(paymentId)))
                 .fetchOptional(PAYMENTS.PAYMENT_ID)
@@ -179,8 +179,8 @@ public final class PaymentTables {
     }
 
     /** Returns the amount reserved by the payment's refunds that are awaiting approval, in minor units. */
-    public static long sumAwaitingApprovalMinor(DSLContext sql, PaymentsRecord payment) {
-        return sql.select(DSL.coalesce(DSL.sum(REFUND_JOBS.AMOUNT_MINOR), BigDecimal.ZERO))
+    public static long sumAwaitingApprovalMinor(Tx tx, PaymentsRecord payment) {
+        return tx.select(DSL.coalesce(DSL.sum(REFUND_JOBS.AMOUNT_MINOR), BigDecimal.ZERO))
                 .from(REFUND_JOBS.forceIndex("ix_refund_jobs_payment"))
                 .where(refundsOf(payment))
                 .and(REFUND_JOBS.APPROVAL_REQUIRED.isTrue())
@@ -193,8 +193,8 @@ public final class PaymentTables {
     }
 
     /** The sum of the payment's open and succeeded refunds that need no approval, in minor units. */
-    public static long sumNeedingNoApprovalMinor(DSLContext sql, PaymentsRecord payment) {
-        return sql.select(DSL.coalesce(DSL.sum(REFUND_JOBS.AMOUNT_MINOR), BigDecimal.ZERO))
+    public static long sumNeedingNoApprovalMinor(Tx tx, PaymentsRecord payment) {
+        return tx.select(DSL.coalesce(DSL.sum(REFUND_JOBS.AMOUNT_MINOR), BigDecimal.ZERO))
                 .from(REFUND_JOBS.forceIndex("ix_refund_jobs_payment"))
                 .where(refundsOf(payment))
                 .and(REFUND_JOBS.APPROVAL_REQUIRED.isFalse())
@@ -218,8 +218,8 @@ public final class PaymentTables {
      * with this ID and the refunds whose {@code summed} column is false are loaded. The rest are represented by sums taken from the stored
      * balance.
      */
-    static PaymentBooks booksWithMostRefundsAsSum(DSLContext sql, PaymentsRecord payment, @Nullable Long refundId) {
-        var read = sql.select(REFUND_COLUMNS)
+    static PaymentBooks booksWithMostRefundsAsSum(Tx tx, PaymentsRecord payment, @Nullable Long refundId) {
+        var read = tx.select(REFUND_COLUMNS)
                 .from(REFUND_JOBS.forceIndex("ix_refund_jobs_payment"))
                 .where(refundsOf(payment))
                 .and(REFUND_JOBS.SUMMED.eq(false))
@@ -227,30 +227,30 @@ public final class PaymentTables {
         List<PaymentBooks.Refund> refunds = read.fetch(PaymentTables::toRefund).stream()
                 .sorted(Comparator.comparingLong(PaymentBooks.Refund::id))
                 .toList();
-        return booksOf(sql, payment, refunds);
+        return booksOf(tx, payment, refunds);
     }
 
     /** Like the method above, for a refund that is already loaded. Skips loading refunds if no other refund is needed. */
-    static PaymentBooks booksWithMostRefundsAsSum(DSLContext sql, PaymentsRecord payment, PaymentBooks.Refund loaded) {
-        return hasOtherUnsummedRefund(sql, payment, loaded.id())
-                ? booksWithMostRefundsAsSum(sql, payment, loaded.id())
-                : booksOf(sql, payment, List.of(loaded));
+    static PaymentBooks booksWithMostRefundsAsSum(Tx tx, PaymentsRecord payment, PaymentBooks.Refund loaded) {
+        return hasOtherUnsummedRefund(tx, payment, loaded.id())
+                ? booksWithMostRefundsAsSum(tx, payment, loaded.id())
+                : booksOf(tx, payment, List.of(loaded));
     }
 
     /**
      * Whether another refund of the payment must be loaded individually: it was sent and is still open, or it was ever rejected or reported
      * as unpaid.
      */
-    private static boolean hasOtherUnsummedRefund(DSLContext sql, PaymentsRecord payment, long refundId) {
-        return sql.fetchExists(
+    private static boolean hasOtherUnsummedRefund(Tx tx, PaymentsRecord payment, long refundId) {
+        return tx.fetchExists(
                 REFUND_JOBS.forceIndex("ix_refund_jobs_payment"),
                 refundsOf(payment),
                 REFUND_JOBS.SUMMED.eq(false),
                 REFUND_JOBS.ID.ne(refundId));
     }
 
-    private static PaymentBooks booksOf(DSLContext sql, PaymentsRecord payment, List<PaymentBooks.Refund> refunds) {
-        List<Outflow> outflows = sql.selectFrom(OUTFLOWS.forceIndex("ix_outflows_payment"))
+    private static PaymentBooks booksOf(Tx tx, PaymentsRecord payment, List<PaymentBooks.Refund> refunds) {
+        List<Outflow> outflows = tx.selectFrom(OUTFLOWS.forceIndex("ix_outflows_payment"))
                 .where(Outflows.ofPayment(payment.getCaller(), payment.getPaymentId()))
                 .and(OUTFLOWS.JOB_ID
                         .isNull()
@@ -262,7 +262,7 @@ public final class PaymentTables {
         return new PaymentBooks(
                         captured(payment),
                         providerLimit(payment),
-                        Transactions.of(sql).duplicateThresholdPercent(),
+                        tx.policy().duplicateThresholdPercent(),
                         refunds,
                         outflows,
                         PaymentBooks.SummedRefunds.NONE,
@@ -271,7 +271,7 @@ public final class PaymentTables {
     }
 
     private static CompleteBooks toCompleteBooks(
-            DSLContext sql,
+            Tx tx,
             PaymentsRecord payment,
             List<PaymentBooks.Refund> refunds,
             List<Outflow> outflows,
@@ -279,7 +279,7 @@ public final class PaymentTables {
         return new CompleteBooks(
                 captured(payment),
                 providerLimit(payment),
-                Transactions.of(sql).duplicateThresholdPercent(),
+                tx.policy().duplicateThresholdPercent(),
                 refunds,
                 outflows,
                 read);
@@ -295,31 +295,31 @@ public final class PaymentTables {
     }
 
     /** Reads all of the payment's books. They are consistent if the payment is locked. */
-    public static CompleteBooks readBooks(DSLContext sql, PaymentsRecord payment) {
+    public static CompleteBooks readBooks(Tx tx, PaymentsRecord payment) {
         return Objects.requireNonNull(
-                readBooks(sql, payment.getCaller(), List.of(payment)).get(payment.getPaymentId()));
+                readBooks(tx, payment.getCaller(), List.of(payment)).get(payment.getPaymentId()));
     }
 
     /** Returns the books by payment ID. */
-    public static Map<String, CompleteBooks> readBooks(DSLContext sql, String caller, List<PaymentsRecord> payments) {
+    public static Map<String, CompleteBooks> readBooks(Tx tx, String caller, List<PaymentsRecord> payments) {
         List<String> ids = payments.stream().map(PaymentsRecord::getPaymentId).toList();
         // Outflows are read before refunds, so that even without the lock every outflow finds the refund that it pays.
-        Map<String, List<Outflow>> outflows = sql.selectFrom(OUTFLOWS.forceIndex("ix_outflows_payment"))
+        Map<String, List<Outflow>> outflows = tx.selectFrom(OUTFLOWS.forceIndex("ix_outflows_payment"))
                 .where(OUTFLOWS.CALLER.eq(caller), OUTFLOWS.PAYMENT_ID.in(ids))
                 .orderBy(OUTFLOWS.ID)
                 .fetchGroups(OUTFLOWS.PAYMENT_ID, Outflows::toOutflow);
-        Map<String, List<PaymentBooks.Refund>> refunds = sql.select(REFUND_COLUMNS)
+        Map<String, List<PaymentBooks.Refund>> refunds = tx.select(REFUND_COLUMNS)
                 .from(REFUND_JOBS.forceIndex("ix_refund_jobs_payment"))
                 .where(REFUND_JOBS.CALLER.eq(caller), REFUND_JOBS.PAYMENT_ID.in(ids))
                 .orderBy(REFUND_JOBS.ID)
                 .fetchGroups(REFUND_JOBS.PAYMENT_ID, PaymentTables::toRefund);
 
-        Map<Payment.ProviderRef, PaymentBooks.ReadState> reads = PaymentReads.readRequestStates(sql, payments);
+        Map<Payment.ProviderRef, PaymentBooks.ReadState> reads = PaymentReads.readRequestStates(tx, payments);
         return payments.stream()
                 .collect(Collectors.toMap(
                         PaymentsRecord::getPaymentId,
                         payment -> toCompleteBooks(
-                                sql,
+                                tx,
                                 payment,
                                 refunds.getOrDefault(payment.getPaymentId(), List.of()),
                                 outflows.getOrDefault(payment.getPaymentId(), List.of()),

@@ -1,4 +1,5 @@
 package dev.refundfence.engine.books;
+import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.PAYMENTS;
 import static dev.refundfence.engine.schema.Tables.PAYMENT_ALIASES;
@@ -16,7 +17,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.jooq.DSLContext;
 import org.jooq.Record1;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
@@ -97,20 +97,20 @@ public final class Payments implements KnownPayments {
     @Override
     public Optional<StoredPayment> find(Payment.ProviderRef at) {
         return transactions
-                .read(sql -> sql.fetchOptional(PAYMENTS, PaymentTables.isPayment(PAYMENTS, at)))
+                .read(tx -> tx.fetchOptional(PAYMENTS, PaymentTables.isPayment(PAYMENTS, at)))
                 .map(StoredPayment::of);
     }
 
     @Override
     public Optional<StoredPayment> find(Caller caller, String paymentId) {
-        PaymentsRecord row = transactions.read(sql -> PaymentTables.findByEitherId(sql, caller.value(), paymentId));
+        PaymentsRecord row = transactions.read(tx -> PaymentTables.findByEitherId(tx, caller.value(), paymentId));
         return Optional.ofNullable(row).map(StoredPayment::of);
     }
 
-    /** See {@link #findOwnId(DSLContext, Caller, String)}. */
+    /** See {@link #findOwnId(Tx, Caller, String)}. */
     public @Nullable String findOwnId(Caller caller, String providerPaymentId) {
         return transactions
-                .read(sql -> Optional.ofNullable(findOwnId(sql, caller, providerPaymentId)))
+                .read(tx -> Optional.ofNullable(findOwnId(tx, caller, providerPaymentId)))
                 .orElse(null);
     }
 
@@ -118,13 +118,13 @@ public final class Payments implements KnownPayments {
      * Translates a provider's payment ID into the caller's own ID, for use in error messages. For example, Stripe's pi_1, or its charge
      * ch_1, may be the caller's order-7. Returns null unless exactly one of the caller's payments matches.
      */
-    public static @Nullable String findOwnId(DSLContext sql, Caller caller, String providerPaymentId) {
-        List<String> ids = new ArrayList<>(sql.select(PAYMENT_ALIASES.PROVIDER_PAYMENT_ID)
+    public static @Nullable String findOwnId(Tx tx, Caller caller, String providerPaymentId) {
+        List<String> ids = new ArrayList<>(tx.select(PAYMENT_ALIASES.PROVIDER_PAYMENT_ID)
                 .from(PAYMENT_ALIASES)
                 .where(PAYMENT_ALIASES.ALIAS.eq(providerPaymentId))
                 .fetch(PAYMENT_ALIASES.PROVIDER_PAYMENT_ID));
         ids.add(providerPaymentId);
-        List<String> found = sql.select(DSL.coalesce(PAYMENTS.SECOND_ID, PAYMENTS.PAYMENT_ID))
+        List<String> found = tx.select(DSL.coalesce(PAYMENTS.SECOND_ID, PAYMENTS.PAYMENT_ID))
                 .from(PAYMENTS.forceIndex("ix_payments_find_by_provider_id"))
                 .where(PAYMENTS.PROVIDER_PAYMENT_ID.in(ids), PAYMENTS.CALLER.eq(caller.value()))
                 .fetch(Record1::value1);
@@ -133,7 +133,7 @@ public final class Payments implements KnownPayments {
 
     /** Stores another provider ID for the payment, so that a search for that ID finds the payment once it is registered. Idempotent. */
     public void addAlias(Payment.ProviderRef at, String alias) {
-        transactions.write(sql -> sql.insertInto(PAYMENT_ALIASES)
+        transactions.write(tx -> tx.insertInto(PAYMENT_ALIASES)
                 .set(new PaymentAliasesRecord(alias, at.provider(), at.account(), at.providerPaymentId()))
                 .onDuplicateKeyIgnore()
                 .execute());
@@ -145,12 +145,12 @@ public final class Payments implements KnownPayments {
      * registered.
      */
     public boolean exceedsTotalAfterRecentRefund(Payment payment, long totalMinor, Duration recent) {
-        return transactions.read(sql -> {
+        return transactions.read(tx -> {
             PaymentBooks books = PaymentTables.readBooks(
-                    sql,
-                    sql.fetchSingle(
+                    tx,
+                    tx.fetchSingle(
                             PAYMENTS, PaymentTables.isPayment(payment.caller().value(), payment.paymentId())));
-            Instant start = DatabaseClock.read(sql).minus(recent);
+            Instant start = DatabaseClock.read(tx).minus(recent);
             return books.confirmedRefundedMinor() > totalMinor
                     && books.outflows().stream()
                             .filter(outflow -> outflow.kind() == OutflowKind.REFUND && outflow.isConfirmed())
@@ -160,12 +160,12 @@ public final class Payments implements KnownPayments {
 
     /** Returns the payment's external refunds, chargebacks and manual payouts, newest first. Empty if the payment is unknown. */
     public List<PaymentBooks.OutflowEntry> externalMoney(Caller caller, String paymentId, int limit) {
-        return transactions.read(sql -> {
-            PaymentsRecord payment = PaymentTables.find(sql, caller.value(), paymentId);
+        return transactions.read(tx -> {
+            PaymentsRecord payment = PaymentTables.find(tx, caller.value(), paymentId);
             if (payment == null) {
                 return List.of();
             }
-            PaymentBooks books = PaymentTables.readBooks(sql, payment);
+            PaymentBooks books = PaymentTables.readBooks(tx, payment);
             return books.outflows().reversed().stream()
                     .filter(outflow -> !books.isRepresentedByRefund(outflow))
                     .filter(outflow -> outflow.lowersBalance() || outflow.kind() != OutflowKind.UNEXPLAINED)

@@ -11,7 +11,7 @@
  * </ul>
  *
  * <p>Every change is made while holding the payment's row lock, so start with {@link dev.refundfence.engine.books.LockedPayment}. Methods
- * that take a {@code DSLContext} or a {@code LockedPayment} run in the current transaction. Classes are thread-safe unless they say
+ * that take a {@code Tx} or a {@code LockedPayment} run in the current transaction. Classes are thread-safe unless they say
  * otherwise.
  */
 @NullMarked

@@ -38,21 +38,23 @@ public final class OutflowCalls {
     public static final Duration PAUSE_AFTER_REJECTION = Duration.ofSeconds(5);
 
     private final OutflowLookups lookups;
+private final PaymentReads reads;
     private final EvidenceInbox inbox;
     private final Providers providers;
     private final PaymentReader reader;
 
-    public OutflowCalls(OutflowLookups lookups, EvidenceInbox inbox, Providers providers) {
+    public OutflowCalls(OutflowLookups lookups, PaymentReads reads, EvidenceInbox inbox, Providers providers, PaymentReader reader) {
+this.reads = reads;
         this.lookups = lookups;
         this.inbox = inbox;
         this.providers = providers;
-        this.reader = new PaymentReader(providers, inbox);
+        this.reader = reader;
     }
 
     /** Reads the payment from its provider, if that read is still due. Returns how long the provider's other lookups should pause. */
     public Duration readPaymentIfDueAndGetPause(String provider, String caller, String paymentId) {
         ProviderContract contract = providers.get(provider).contract();
-        PaymentReads reads = lookups.paymentReads();
+        
         PaymentReads.Claim claim = reads.claim(caller, paymentId, contract).orElse(null);
         if (claim == null) {
             return Duration.ZERO;

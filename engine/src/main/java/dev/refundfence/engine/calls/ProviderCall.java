@@ -52,33 +52,29 @@ public final class ProviderCall {
     private final Providers providers;
     private final ProviderControls controls;
     private final EvidenceInbox inbox;
+private final PaymentReader reader;
     private final LongSupplier nanoClock;
     private final UnansweredSends unansweredSends;
     private final Map<Fence, Runnable> unstoredResults = new ConcurrentHashMap<>();
 
-    /** {@code nanoClock} must be monotonic, like {@link System#nanoTime}. */
-    public ProviderCall(
-            FencedCalls calls,
-            Providers providers,
-            ProviderControls controls,
-            EvidenceInbox inbox,
-            LongSupplier nanoClock) {
-        this(calls, providers, controls, inbox, nanoClock, new UnansweredSends());
-    }
+    
 
-    /** {@code unansweredSends} counts the sends that got no response, which can open a provider's circuit breaker. */
+    /**
+     * @param nanoClock must be monotonic, like {@link System#nanoTime}
+     * @param unansweredSends counts the sends that got no response, which can open a provider's circuit breaker
+     */
     public ProviderCall(
             FencedCalls calls,
             Providers providers,
             ProviderControls controls,
-            EvidenceInbox inbox,
-            LongSupplier nanoClock,
+            EvidenceInbox inbox, PaymentReader reader, LongSupplier nanoClock,
             UnansweredSends unansweredSends) {
         this.unansweredSends = unansweredSends;
         this.calls = calls;
         this.providers = providers;
         this.controls = controls;
         this.inbox = inbox;
+this.reader = reader;
         this.nanoClock = nanoClock;
     }
 
@@ -130,7 +126,7 @@ public final class ProviderCall {
     }
 
     private PaymentRead readPaymentPausingOnBadCredentials(PaymentQuery query) {
-        PaymentRead read = new PaymentReader(providers, inbox).readBeforePaying(query);
+        PaymentRead read = reader.readBeforePaying(query);
         if (read instanceof PaymentRead.NoResponse missing) {
             pauseIfCredentialsRejected(query.provider(), missing.notSent());
         }

@@ -1,4 +1,6 @@
 package dev.refundfence.engine.calls;
+import dev.refundfence.engine.types.ProviderDirectory;
+import dev.refundfence.provider.ProviderContract;
 
 import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl;
 import dev.refundfence.engine.fence.FencedCalls;
@@ -14,7 +16,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The providers that this process is configured for, by name. Immutable. */
-public final class Providers {
+public final class Providers implements ProviderDirectory {
 
     private final Map<String, ProviderGateway> byName;
 
@@ -22,9 +24,20 @@ public final class Providers {
         this.byName = Map.copyOf(byName);
     }
 
-    public Set<String> names() {
-        return byName.keySet();
-    }
+    @Override
+public Set<String> names() { return byName.keySet(); }
+
+@Override
+public @Nullable ProviderContract contract(String name) {
+ProviderGateway gateway = find(name);
+return gateway == null ? null : gateway.contract();
+}
+
+@Override
+public @Nullable String account(String name) {
+ProviderGateway gateway = find(name);
+return gateway == null ? null : gateway.account();
+}
 
     public @Nullable ProviderGateway find(String name) {
         return byName.get(name);
@@ -57,13 +70,6 @@ public final class Providers {
                         .doubleValue();
     }
 
-    /**
-     * The duration of a claim's lease. It is long enough to start and finish this provider's longest call, and at least {@code shortest}.
-     */
-    public Duration claimDuration(String name, Duration shortest) {
-        return Collections.max(
-                List.of(shortest, get(name).contract().longestCallTimeout().plus(FencedCalls.MAX_DELAY_AFTER_CLAIM)));
-    }
 
     /** Returns the provider with this name. Throws {@link IllegalStateException} if it is not configured. */
     public ProviderGateway get(String name) {

@@ -3,7 +3,6 @@ package dev.refundfence.engine.db;
 import java.util.HashSet;
 import java.util.Set;
 import org.jooq.Condition;
-import org.jooq.DSLContext;
 import org.jooq.TableField;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
@@ -27,11 +26,11 @@ public final class CaseInsensitiveLookup {
      * {@code prefix} fixes, followed by {@code column}.
      */
     public static Set<String> findIgnoringCase(
-            DSLContext sql, TableField<?, String> column, Condition prefix, String text) {
+            Tx tx, TableField<?, String> column, Condition prefix, String text) {
         Set<String> found = new HashSet<>();
         String from = upperCase(text);
         for (int reads = 0; from != null && reads < MAX_READS; reads++) {
-            String id = sql.select(DSL.min(column))
+            String id = tx.select(DSL.min(column))
                     .from(column.getTable())
                     .where(prefix, column.ge(from))
                     .fetchSingle()

@@ -7,7 +7,6 @@ import dev.refundfence.sql.TransactionRunner;
 import java.util.ArrayList;
 import java.util.List;
 import org.flywaydb.core.api.FlywayException;
-import org.jooq.DSLContext;
 import org.jooq.Query;
 import org.jooq.Record;
 import org.jooq.exception.DataAccessException;
@@ -50,7 +49,7 @@ public final class DatabaseChecks {
      * @throws IllegalStateException if a required setting or feature is missing; lists all such errors, each with its fix
      */
     public List<String> run() {
-        List<String> errors = sessionErrors(transactions.read(sql -> sql.fetchSingle(SESSION_SETTINGS_SQL)));
+        List<String> errors = sessionErrors(transactions.read(tx -> tx.fetchSingle(SESSION_SETTINGS_SQL)));
         String schema = schemaError();
         if (schema != null) {
             errors.add(schema);
@@ -81,9 +80,9 @@ public final class DatabaseChecks {
     }
 
     private boolean isDenied(Query withoutEffect) {
-        return transactions.read(sql -> {
+        return transactions.read(tx -> {
             try {
-                sql.execute(withoutEffect);
+                tx.execute(withoutEffect);
                 return false;
             } catch (DataAccessException e) {
                 return switch (TransactionRunner.errorCode(e)) {
@@ -105,8 +104,8 @@ public final class DatabaseChecks {
         }
     }
 
-    private static List<String> durabilityWarnings(DSLContext sql) {
-        Record server = sql.fetchSingle("SELECT @@innodb_flush_log_at_trx_commit, @@sync_binlog, @@log_bin");
+    private static List<String> durabilityWarnings(Tx tx) {
+        Record server = tx.fetchSingle("SELECT @@innodb_flush_log_at_trx_commit, @@sync_binlog, @@log_bin");
         List<String> warnings = new ArrayList<>();
         if (server.get(0, Integer.class) != 1) {
             warnings.add(
@@ -116,7 +115,7 @@ public final class DatabaseChecks {
             warnings.add(
                     "committed transactions may never reach the replicas if the database host crashes: set sync_binlog=1");
         }
-        String obstacle = ReplicationGroup.read(sql).requiredFix();
+        String obstacle = ReplicationGroup.read(tx).requiredFix();
         if (obstacle != null) {
             warnings.add("every failover in the replication group will turn on recovery mode: " + obstacle);
         }

@@ -5,7 +5,6 @@ import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.TimeUnit;
-import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +31,7 @@ public final class DatabaseClock {
         return then == null || then.isBefore(now) ? Duration.ZERO : Duration.between(now, then);
     }
 
-    public static Instant read(DSLContext sql) {
-        return sql.select(NOW).fetchSingle(NOW);
+    public static Instant read(Tx tx) {
+        return tx.select(NOW).fetchSingle(NOW);
     }
 }

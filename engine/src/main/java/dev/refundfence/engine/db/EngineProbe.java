@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
-import org.jooq.DSLContext;
 import org.jooq.exception.DataAccessException;
 
 /** Tests that row locks and CHECK constraints work, because some engines that speak MySQL's protocol accept their syntax and ignore it. */
@@ -35,13 +34,13 @@ record EngineProbe(Transactions transactions) {
     }
 
     /** Whether an UPDATE that changes nothing still counts its matched row. Inserts a row to try that on, so the caller must roll back. */
-    static boolean countsMatchedRows(DSLContext sql) {
-        return sql.execute("UPDATE heartbeats SET beat = 0 WHERE instance = ?", insertProbeRow(sql)) == 1;
+    static boolean countsMatchedRows(Tx tx) {
+        return tx.execute("UPDATE heartbeats SET beat = 0 WHERE instance = ?", insertProbeRow(tx)) == 1;
     }
 
-    private static String insertProbeRow(DSLContext sql) {
+    private static String insertProbeRow(Tx tx) {
         String probe = UUID.randomUUID().toString();
-        sql.insertInto(HEARTBEATS)
+        tx.insertInto(HEARTBEATS)
                 .set(HEARTBEATS.INSTANCE, probe)
                 .set(HEARTBEATS.BEAT, 0L)
                 .execute();
@@ -53,13 +52,13 @@ record EngineProbe(Transactions transactions) {
                 && !transactions.read(other -> findsProbeRow(other, probe, "FOR UPDATE SKIP LOCKED")));
     }
 
-    private static boolean findsProbeRow(DSLContext sql, String probe, String lock) {
-        return sql.fetchOne("SELECT beat FROM heartbeats WHERE instance = ? " + lock, probe) != null;
+    private static boolean findsProbeRow(Tx tx, String probe, String lock) {
+        return tx.fetchOne("SELECT beat FROM heartbeats WHERE instance = ? " + lock, probe) != null;
     }
 
-    private static boolean enforcesChecks(DSLContext sql) {
+    private static boolean enforcesChecks(Tx tx) {
         try {
-            sql.insertInto(RECOVERY_STATE).set(RECOVERY_STATE.ID, 2).execute();
+            tx.insertInto(RECOVERY_STATE).set(RECOVERY_STATE.ID, 2).execute();
             return false;
         } catch (DataAccessException e) {
             if (CHECK_VIOLATION_CODES.contains(TransactionRunner.errorCode(e))) {

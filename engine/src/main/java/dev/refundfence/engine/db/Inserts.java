@@ -1,7 +1,6 @@
 package dev.refundfence.engine.db;
 
 import java.util.List;
-import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jooq.Query;
 import org.jooq.Table;
@@ -12,7 +11,7 @@ public final class Inserts {
     private Inserts() {}
 
     /** Inserts rows of one table in one statement, with the columns that are set in any of them. Does nothing if there are none. */
-    public static <R extends TableRecord<R>> void all(DSLContext sql, List<R> rows) {
+    public static <R extends TableRecord<R>> void all(Tx tx, List<R> rows) {
         if (rows.isEmpty()) {
             return;
         }
@@ -20,7 +19,7 @@ public final class Inserts {
         List<Field<?>> columns = table.fieldStream()
                 .filter(column -> rows.stream().anyMatch(row -> row.touched(column)))
                 .toList();
-        var insert = sql.insertInto(table, columns);
+        var insert = tx.insertInto(table, columns);
         for (R row : rows) {
             insert = insert.values(columns.stream().map(row::get).toList());
         }
@@ -33,7 +32,7 @@ public final class Inserts {
      *
      * @return 2 if a stored row has changed, and otherwise 1
      */
-    public static <T> int orUpdate(DSLContext sql, Query insert, Field<T> column, Field<T> value) {
-        return sql.execute("{0} on duplicate key update {1} = {2}", insert, column, value);
+    public static <T> int orUpdate(Tx tx, Query insert, Field<T> column, Field<T> value) {
+        return tx.execute("{0} on duplicate key update {1} = {2}", insert, column, value);
     }
 }

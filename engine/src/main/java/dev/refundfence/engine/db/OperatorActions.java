@@ -7,7 +7,6 @@ import dev.refundfence.core.Money;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.core.Truncate;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
-import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jspecify.annotations.Nullable;
 
@@ -121,14 +120,14 @@ public final class OperatorActions {
 
     /** Records an action that happens outside the database. Call it before the action, so that none goes unrecorded. */
     public void record(Action action) {
-        transactions.write(sql -> record(sql, action));
+        transactions.write(tx -> record(tx, action));
     }
 
     /** Records an action in the transaction that carries it out. Returns 1, the number of inserted rows. */
-    public static int record(DSLContext sql, Action action) {
+    public static int record(Tx tx, Action action) {
         ActionTarget about = action.about();
         Money amount = about == null ? null : about.amount();
-        return sql.insertInto(OPERATOR_ACTIONS)
+        return tx.insertInto(OPERATOR_ACTIONS)
                 .set(OPERATOR_ACTIONS.OPERATOR, action.operator())
                 .set(OPERATOR_ACTIONS.ACTION, action.kind().word())
                 .set(OPERATOR_ACTIONS.CALLER, about == null ? null : about.caller())

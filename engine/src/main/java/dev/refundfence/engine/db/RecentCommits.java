@@ -7,7 +7,6 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
-import org.jooq.DSLContext;
 import org.jooq.impl.DSL;
 
 /**
@@ -29,38 +28,38 @@ public final class RecentCommits {
     }
 
     /**
-     * Returns whether the database still has all remembered commits, and writes a new heartbeat. That replaces them when {@code sql}
+     * Returns whether the database still has all remembered commits, and writes a new heartbeat. That replaces them when {@code tx}
      * commits. Only one thread may call this at a time.
      */
-    public boolean verifyAndWriteHeartbeat(DSLContext sql) {
+    public boolean verifyAndWriteHeartbeat(Tx tx) {
         Map<Long, Instant> expected = Map.copyOf(transitions);
-        boolean areAllStored = storedHeartbeat(sql) >= lastHeartbeat && areStored(sql, expected);
+        boolean areAllStored = storedHeartbeat(tx) >= lastHeartbeat && areStored(tx, expected);
 
         long next = lastHeartbeat + 1;
         // Plain SQL, because MariaDB rejects what jOOQ generates for MySQL.
-        sql.execute(
+        tx.execute(
                 "INSERT INTO heartbeats (instance, beat) VALUES (?, ?) ON DUPLICATE KEY UPDATE beat = ?",
                 instance,
                 next,
                 next);
-        Transactions.afterCommit(sql, () -> {
+        tx.afterCommit(() -> {
             lastHeartbeat = next;
             expected.forEach(transitions::remove);
         });
         return areAllStored;
     }
 
-    private long storedHeartbeat(DSLContext sql) {
-        return sql.select(HEARTBEATS.BEAT)
+    private long storedHeartbeat(Tx tx) {
+        return tx.select(HEARTBEATS.BEAT)
                 .from(HEARTBEATS)
                 .where(HEARTBEATS.INSTANCE.eq(instance))
                 .fetchOptional(HEARTBEATS.BEAT)
                 .orElse(0L);
     }
 
-    private static boolean areStored(DSLContext sql, Map<Long, Instant> expected) {
+    private static boolean areStored(Tx tx, Map<Long, Instant> expected) {
         return expected.isEmpty()
-                || sql.select(REFUND_TRANSITIONS.ID, REFUND_TRANSITIONS.AT)
+                || tx.select(REFUND_TRANSITIONS.ID, REFUND_TRANSITIONS.AT)
                         .from(REFUND_TRANSITIONS)
                         .where(REFUND_TRANSITIONS.ID.in(
                                 expected.keySet().stream().map(DSL::inline).toList()))

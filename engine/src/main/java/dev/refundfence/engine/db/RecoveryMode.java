@@ -4,7 +4,6 @@ import static dev.refundfence.engine.schema.Tables.RECOVERY_STATE;
 
 import java.time.Instant;
 import org.jooq.Condition;
-import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
@@ -31,14 +30,14 @@ public final class RecoveryMode {
     private RecoveryMode() {}
 
     /** Throws {@link RecoveryModeException} in recovery mode. */
-    public static void requireOff(DSLContext sql) {
-        if (sql.fetchValue(IS_ON)) {
+    public static void requireOff(Tx tx) {
+        if (tx.fetchValue(IS_ON)) {
             throw new RecoveryModeException();
         }
     }
 
     /** When an approver last declared that data may be lost, by the database's clock; null if that has never happened. */
-    public static @Nullable Instant lastDataLossAt(DSLContext sql) {
-        return sql.fetchValue(RECOVERY_STATE.LAST_DATA_LOSS_AT);
+    public static @Nullable Instant lastDataLossAt(Tx tx) {
+        return tx.fetchValue(RECOVERY_STATE.LAST_DATA_LOSS_AT);
     }
 }

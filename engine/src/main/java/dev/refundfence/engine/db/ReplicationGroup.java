@@ -1,7 +1,6 @@
 package dev.refundfence.engine.db;
 
 import java.util.Map;
-import org.jooq.DSLContext;
 import org.jooq.exception.DataAccessException;
 import org.jspecify.annotations.Nullable;
 
@@ -22,8 +21,8 @@ public record ReplicationGroup(
             + MEMBER_STATS_TABLE + " WHERE member_id = @@server_uuid AND view_id <> ''";
     private static final ReplicationGroup NONE = new ReplicationGroup(null, null);
 
-    public static ReplicationGroup read(DSLContext sql) {
-        Map<String, String> settings = sql.fetch(
+    public static ReplicationGroup read(Tx tx) {
+        Map<String, String> settings = tx.fetch(
                         "SHOW VARIABLES WHERE Variable_name IN ('group_replication_group_name',"
                                 + " 'group_replication_single_primary_mode', 'group_replication_consistency')")
                 .intoMap(row -> row.get(0, String.class), row -> row.get(1, String.class));
@@ -38,7 +37,7 @@ public record ReplicationGroup(
             return new ReplicationGroup(null, "set group_replication_consistency=BEFORE_ON_PRIMARY_FAILOVER");
         }
         try {
-            Object bootstrapId = sql.fetchValue(SELECT_BOOTSTRAP_ID); // MySQL only.
+            Object bootstrapId = tx.fetchValue(SELECT_BOOTSTRAP_ID); // MySQL only.
             return bootstrapId == null ? NONE : new ReplicationGroup(name + ":" + bootstrapId, null);
         } catch (DataAccessException e) {
             if (Transactions.errorCode(e) != COMMAND_DENIED) {

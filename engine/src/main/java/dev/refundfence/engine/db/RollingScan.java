@@ -2,7 +2,6 @@ package dev.refundfence.engine.db;
 
 import java.util.List;
 import org.jooq.Condition;
-import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jooq.Record;
 import org.jooq.SortField;
@@ -43,9 +42,9 @@ public final class RollingScan {
     }
 
     /** Examines the next window of rows, and returns the key columns of at most {@code limit} rows that match {@code wanted}. */
-    public List<Record> next(DSLContext sql, Condition wanted, int limit) {
+    public List<Record> next(Tx tx, Condition wanted, int limit) {
         List<Field<?>> columns = key.stream().<Field<?>>map(SortField::$field).toList();
-        var ordered = sql.select(columns)
+        var ordered = tx.select(columns)
                 .select(DSL.when(wanted, true).otherwise(false).as(IS_WANTED_COLUMN))
                 .from(index)
                 .where(range)

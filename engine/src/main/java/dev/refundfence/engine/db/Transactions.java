@@ -1,4 +1,5 @@
 package dev.refundfence.engine.db;
+import dev.refundfence.engine.types.Policy;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.core.LowerCaseEnum;
@@ -16,15 +17,12 @@ import java.util.function.Function;
 import javax.sql.DataSource;
 import org.jooq.Converter;
 import org.jooq.ConverterProvider;
-import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Adds the store's pools, retry limits, metric events and test hooks to {@link TransactionRunner}. Thread-safe.
- */
-public final class Transactions extends TransactionRunner {
+/** Opens each {@link Tx}: chooses its pool, and repeats it if locks are busy. {@code Engine} creates this class. Thread-safe. */
+public final class Transactions extends TransactionRunner<Tx> {
 
     private static final Logger LOG = LoggerFactory.getLogger(Transactions.class);
 
@@ -45,11 +43,10 @@ public final class Transactions extends TransactionRunner {
         }
     };
 
-    /** The default of {@code refunds.duplicate-threshold-percent}. */
-    public static final int DEFAULT_DUPLICATE_THRESHOLD_PERCENT = 50;
 
     private final DataSource dataSource;
-    private final int duplicateThresholdPercent;
+    private final Policy policy;
+private final Tx.PaymentEffects paymentEffects;
     private volatile int maxDeadlockTries = MAX_DEADLOCK_TRIES;
     private final Consumer<MetricEvent> listener;
     private final RecentCommits recentCommits = new RecentCommits();
@@ -61,24 +58,22 @@ public final class Transactions extends TransactionRunner {
     /**
      * {@code dataSource} must come from {@link Databases}, which sets the isolation level. {@code listener} is called outside
      * transactions, by many threads at once. Its exceptions are logged and ignored, so that metrics cannot break a refund.
-     *
-     * @param duplicateThresholdPercent from 0 to 100; see {@link #duplicateThresholdPercent()}
      */
-    public Transactions(DataSource dataSource, Consumer<MetricEvent> listener, int duplicateThresholdPercent) {
+    public Transactions(DataSource dataSource, Policy policy, Tx.PaymentEffects paymentEffects, Consumer<MetricEvent> listener) {
         this.dataSource = dataSource;
         this.listener = listener;
-        this.duplicateThresholdPercent = duplicateThresholdPercent;
+        this.policy = policy;
+this.paymentEffects = paymentEffects;
     }
 
-    public Transactions(DataSource dataSource, Consumer<MetricEvent> listener) {
-        this(dataSource, listener, DEFAULT_DUPLICATE_THRESHOLD_PERCENT);
-    }
 
-    public Transactions(DataSource dataSource) {
-        this(dataSource, event -> {});
-    }
 
-    /** Until {@link #endRequest}, this thread serves an HTTP request: it uses {@code pool}, and does not retry after a lock timeout. */
+    /** Transactions with the same settings on another pool, which they use even during a request. */
+public Transactions on(DataSource pool) {
+return new Transactions(pool, policy, paymentEffects, listener);
+}
+
+/** Until {@link #endRequest}, this thread serves an HTTP request: it uses {@code pool}, and does not retry after a lock timeout. */
     public void beginRequest(DataSource pool) {
         requestPool.set(pool);
     }
@@ -98,19 +93,19 @@ public final class Transactions extends TransactionRunner {
         return commitCount.get();
     }
 
-    /** The threshold of {@code DuplicateRule}. It is kept here because any transaction that changes a payment evaluates that rule. */
-    public int duplicateThresholdPercent() {
-        return duplicateThresholdPercent;
+    void countCommit() {
+        commitCount.incrementAndGet();
     }
 
-    public static Transactions of(DSLContext sql) {
-        return (Transactions) Objects.requireNonNull(sql.data(Transactions.class));
+    public Policy policy() {
+        return policy;
     }
 
-    public static void reportAfterCommit(DSLContext sql, MetricEvent event) {
-        Transactions transactions = of(sql);
-        afterCommit(sql, () -> transactions.report(event));
+    Tx.PaymentEffects paymentEffects() {
+        return paymentEffects;
     }
+
+
 
     /** Reports the event now; for use outside a transaction. */
     public void report(MetricEvent event) {
@@ -122,26 +117,15 @@ public final class Transactions extends TransactionRunner {
         }
     }
 
-    /** Runs {@code action} in the transaction of {@code sql}, after its work and only if that is to be committed. */
-    public static void beforeCommit(DSLContext sql, Runnable action) {
-        BeforeCommit.actionsOf(sql).add(action);
-    }
 
-    private record BeforeCommit(Queue<Runnable> actions) {
-        static Queue<Runnable> actionsOf(DSLContext sql) {
-            return ((BeforeCommit)
-                            sql.data().computeIfAbsent(BeforeCommit.class, key -> new BeforeCommit(new ArrayDeque<>())))
-                    .actions;
-        }
-    }
 
     /** Rolls back and reruns a transaction that could deadlock by waiting for a lock. The rerun begins with {@code firstLocks}. */
     public static final class RestartTransactionException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
-        private final transient Consumer<DSLContext> firstLocks;
+        private final transient Consumer<Tx> firstLocks;
 
-        public RestartTransactionException(Consumer<DSLContext> firstLocks, Throwable busy) {
+        public RestartTransactionException(Consumer<Tx> firstLocks, Throwable busy) {
             super(busy);
             this.firstLocks = firstLocks;
         }
@@ -153,8 +137,8 @@ public final class Transactions extends TransactionRunner {
     }
 
     @Override
-    public <T> T run(Function<DSLContext, TransactionResult<T>> work) {
-        Consumer<DSLContext> firstLocks = sql -> {};
+    public <T> T run(Function<Tx, TransactionResult<T>> work) {
+        Consumer<Tx> firstLocks = tx -> {};
         for (int tries = 1; ; tries++) {
             try {
                 return run(firstLocks, work);
@@ -169,26 +153,29 @@ public final class Transactions extends TransactionRunner {
         }
     }
 
-    private <T> T run(Consumer<DSLContext> firstLocks, Function<DSLContext, TransactionResult<T>> work) {
-        return super.run(sql -> {
-            sql.data(Transactions.class, this);
-            sql.configuration().set(ENUMS_AS_WORDS);
-
-            afterCommit(sql, commitCount::incrementAndGet);
-            afterCommit(sql, PausePoint.COMMITTED::reach);
+    private <T> T run(Consumer<Tx> firstLocks, Function<Tx, TransactionResult<T>> work) {
+        return super.run(tx -> {
             PausePoint.TRANSACTION_OPEN.reach();
-            firstLocks.accept(sql);
-            TransactionResult<T> result = work.apply(sql);
-            if (result.commits()) {
-                Queue<Runnable> beforeCommit = BeforeCommit.actionsOf(sql);
-                while (!beforeCommit.isEmpty()) {
-                    beforeCommit.remove().run();
-                }
-
-                PausePoint.BEFORE_COMMIT.reach();
-            }
-            return result;
+            firstLocks.accept(tx);
+            return work.apply(tx);
         });
+    }
+
+    @Override
+    protected Tx begin(Connection connection) {
+        var tx = new Tx(connection, JOOQ_SETTINGS, this);
+        tx.configuration().set(ENUMS_AS_WORDS);
+        return tx;
+    }
+
+    @Override
+    protected void commit(Tx tx, Runnable commitAndRelease) {
+        tx.commit(commitAndRelease);
+    }
+
+    @Override
+    protected void afterRollback(Tx tx) {
+        tx.rolledBack();
     }
 
     @Override

@@ -1,4 +1,6 @@
 package dev.refundfence.engine.dispatch;
+import dev.refundfence.engine.db.Tx;
+import dev.refundfence.engine.types.ProviderDirectory;
 
 import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
 import static dev.refundfence.engine.schema.Tables.PAYMENTS;
@@ -45,7 +47,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.jooq.Condition;
-import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jooq.Records;
 import org.jooq.SortOrder;
@@ -98,7 +99,7 @@ public final class Admissions implements Claims.RateLimiter {
     private volatile boolean closed;
     private volatile boolean hadDueWork;
 
-    public record Account(String provider, String account, ProviderContract contract) {}
+    private record Account(String provider, String account, ProviderContract contract) {}
 
     public sealed interface Work {
         /** The share of the provider's rate limit that is reserved for this work's call. */
@@ -138,16 +139,16 @@ public final class Admissions implements Claims.RateLimiter {
     /** {@code admissionTimeout}: how long an admission waits for a worker's claim. {@code databaseAllowsSends} must not block. */
     public Admissions(
             Transactions transactions,
-            List<Account> accounts,
+            ProviderDirectory directory, ProviderControls controls,
             PermitBalances balances,
             Duration admissionTimeout,
             BooleanSupplier databaseAllowsSends) {
         this.transactions = transactions;
-        this.controls = new ProviderControls(transactions);
+        this.controls = controls;
         this.balances = balances;
         this.admissionTimeout = admissionTimeout;
         this.databaseAllowsSends = databaseAllowsSends;
-        this.providers = accounts.stream().collect(Collectors.toMap(Account::provider, ProviderState::new));
+        this.providers = directory.names().stream().map(name -> new Account(name, Objects.requireNonNull(directory.account(name)), Objects.requireNonNull(directory.contract(name)))).collect(Collectors.toMap(Account::provider, ProviderState::new));
     }
 
     private record QueueKey(String account, Lane lane, String caller) {}
@@ -220,10 +221,10 @@ public final class Admissions implements Claims.RateLimiter {
      * nothing.
      */
     public List<Work> admitDueWork() {
-        List<Round> rounds = transactions.read(sql -> {
-            List<WorkQueue> queues = WorkQueue.readAll(sql);
-            return readRateLimitRows(sql).stream()
-                    .map(limit -> new Round(sql, limit, queues))
+        List<Round> rounds = transactions.read(tx -> {
+            List<WorkQueue> queues = WorkQueue.readAll(tx);
+            return readRateLimitRows(tx).stream()
+                    .map(limit -> new Round(tx, limit, queues))
                     .toList();
         });
         if (rounds.size() < providers.size()) {
@@ -249,8 +250,8 @@ public final class Admissions implements Claims.RateLimiter {
         return hadDueWork;
     }
 
-    private List<RateLimitRow> readRateLimitRows(DSLContext sql) {
-        return sql.select(
+    private List<RateLimitRow> readRateLimitRows(Tx tx) {
+        return tx.select(
                         PROVIDER_RATE_LIMITS.PROVIDER,
                         DatabaseClock.NOW,
                         PROVIDER_RATE_LIMITS.PERMITS_USED_UNTIL,
@@ -270,7 +271,7 @@ public final class Admissions implements Claims.RateLimiter {
 
     private void createRateLimitRows() {
         for (String provider : providers.keySet()) {
-            transactions.write(sql -> sql.insertInto(PROVIDER_RATE_LIMITS)
+            transactions.write(tx -> tx.insertInto(PROVIDER_RATE_LIMITS)
                     .values(provider, Instant.EPOCH)
                     .onDuplicateKeyIgnore()
                     .execute());
@@ -287,7 +288,7 @@ public final class Admissions implements Claims.RateLimiter {
         private final List<WorkQueue> dueQueues;
         private final Unclaimed unclaimedAtStart;
 
-        Round(DSLContext sql, RateLimitRow limit, List<WorkQueue> queues) {
+        Round(Tx tx, RateLimitRow limit, List<WorkQueue> queues) {
             this.name = limit.provider();
             this.provider = Objects.requireNonNull(providers.get(name));
             this.limit = limit;
@@ -299,7 +300,7 @@ public final class Admissions implements Claims.RateLimiter {
             this.dueQueues = own.stream()
                     .filter(queue -> isNotPaused(queue) && !queue.firstDueAt().isAfter(latestAdmissibleDueAt(queue)))
                     .toList();
-            this.unclaimedAtStart = countUnclaimed(sql, own);
+            this.unclaimedAtStart = countUnclaimed(tx, own);
         }
 
         private boolean isNotPaused(WorkQueue queue) {
@@ -323,11 +324,11 @@ public final class Admissions implements Claims.RateLimiter {
             return isOfConfiguredAccount(queue) ? limit.now() : limit.now().minus(Claims.MAX_WAIT_FOR_ACCOUNT);
         }
 
-        private Unclaimed countUnclaimed(DSLContext sql, List<WorkQueue> queues) {
+        private Unclaimed countUnclaimed(Tx tx, List<WorkQueue> queues) {
             if (queues.stream().noneMatch(queue -> queue.lane() == Lane.ADMITTED)) {
                 return new Unclaimed(0, 0, 0);
             }
-            return sql.select(
+            return tx.select(
                             DSL.count(),
                             DSL.coalesce(DSL.sum(REFUND_JOBS.PERMITS), DSL.inline(BigDecimal.ZERO)),
                             DSL.count(DSL.when(IS_SINGLE_SEND, DSL.inline(1))))
@@ -357,7 +358,7 @@ public final class Admissions implements Claims.RateLimiter {
             // store the capped value: a stored wait of an hour would otherwise be read as ten seconds again and again,
             // and block the provider for the whole hour.
             if (!heldPermitsNeedNoChange || !selection.queuesWithRoom().isEmpty() || shared.isAtDebtCap()) {
-                selection = transactions.run(sql -> admit(sql, shared, heldPermits, reserve));
+                selection = transactions.run(tx -> admit(tx, shared, heldPermits, reserve));
             }
             boolean maySkipQueue = sendsAllowed
                     && selection.waiting.isEmpty()
@@ -394,18 +395,18 @@ public final class Admissions implements Claims.RateLimiter {
          * work is left waiting, this instance keeps up to {@code reserve} permits for new refunds.
          */
         private TransactionResult<Selection> admit(
-                DSLContext sql, TokenBucket shared, double heldPermits, double reserve) {
+                Tx tx, TokenBucket shared, double heldPermits, double reserve) {
             Selection selection = new Selection(shared.minus(-heldPermits));
-            selection.selectWork(sql);
+            selection.selectWork(tx);
             if (openBreaker != null
                     && selection.probe != null
-                    && !openBreaker.tryToBeginProbe(sql, selection.probe.jobId(), limit.now())) {
+                    && !openBreaker.tryToBeginProbe(tx, selection.probe.jobId(), limit.now())) {
                 return TransactionResult.rollBack(new Selection(shared));
             }
-            markAdmitted(sql, selection.admitted);
+            markAdmitted(tx, selection.admitted);
             double kept = selection.waiting.isEmpty() ? Math.clamp(selection.bucket.permits(), 0, reserve) : 0;
             // The last statement, because all instances share this row, and it stays locked until the commit.
-            int updated = sql.update(PROVIDER_RATE_LIMITS)
+            int updated = tx.update(PROVIDER_RATE_LIMITS)
                     .set(
                             PROVIDER_RATE_LIMITS.PERMITS_USED_UNTIL,
                             selection.bucket.minus(kept).permitsUsedUntil(limit.now()))
@@ -416,23 +417,23 @@ public final class Admissions implements Claims.RateLimiter {
                 // Another instance has drawn permits since this round began.
                 return TransactionResult.rollBack(new Selection(shared));
             }
-            Transactions.afterCommit(sql, () -> balances.add(name, kept - heldPermits));
+            tx.afterCommit(() -> balances.add(name, kept - heldPermits));
             return TransactionResult.commit(selection);
         }
 
-        private void markAdmitted(DSLContext sql, List<Work> admitted) {
+        private void markAdmitted(Tx tx, List<Work> admitted) {
             Map<Integer, List<Long>> byPermits = new HashMap<>();
             for (Work work : admitted) {
                 if (work instanceof AdmittedRefund refund) {
                     if (refund.previousAdmissionExpired()) {
-                        Transactions.reportAfterCommit(sql, new MetricEvent.AdmissionExpired());
+                        tx.reportAfterCommit(new MetricEvent.AdmissionExpired());
                     }
                     byPermits
                             .computeIfAbsent(refund.permits().count(), count -> new ArrayList<>())
                             .add(refund.jobId());
                 }
             }
-            byPermits.forEach((permits, ids) -> RefundSchedule.admit(sql, ids, permits, admissionTimeout));
+            byPermits.forEach((permits, ids) -> RefundSchedule.admit(tx, ids, permits, admissionTimeout));
         }
 
         /** The work that a round admits. It is taken from the queues in turn, for as long as the limits leave room. */
@@ -469,16 +470,16 @@ public final class Admissions implements Claims.RateLimiter {
                                 : unclaimed.hasRoomFor(queue.lane(), bucket));
             }
 
-            void selectWork(DSLContext sql) {
+            void selectWork(Tx tx) {
                 if (queuesWithRoom().isEmpty()) {
                     return;
                 }
-                var inProgress = new RefundsInProgress(sql, name, provider.account.account(), limit.now());
+                var inProgress = new RefundsInProgress(tx, name, provider.account.account(), limit.now());
                 Map<WorkQueue, Deque<Work>> pages = new HashMap<>();
                 for (List<WorkQueue> queues = queuesWithRoom(); !queues.isEmpty(); queues = queuesWithRoom()) {
                     WorkQueue queue = provider.roundRobin.next(queues);
                     Deque<Work> page = pages.computeIfAbsent(
-                            queue, unread -> new ArrayDeque<>(readDueWork(sql, unread, inProgress)));
+                            queue, unread -> new ArrayDeque<>(readDueWork(tx, unread, inProgress)));
                     Work work = page.poll();
                     if (work instanceof AdmittedRefund refund && !inProgress.tryToAdd(refund)) {
                         // The refund's payment has reached its limit of refunds in progress in this round. The next
@@ -508,12 +509,12 @@ public final class Admissions implements Claims.RateLimiter {
             }
 
             /** Reads a page that is larger than this round can admit. If it is used up, the queue has no more work for this round. */
-            private List<Work> readDueWork(DSLContext sql, WorkQueue queue, RefundsInProgress inProgress) {
+            private List<Work> readDueWork(Tx tx, WorkQueue queue, RefundsInProgress inProgress) {
                 double room = queue.lane() == Lane.NO_CALL ? MAX_UNCLAIMED : bucket.permits() + 1;
                 int size = (int) Math.min(room, MAX_UNCLAIMED) + 1;
                 return queue.isOutflowQueue()
-                        ? readDueLookups(sql, queue, size)
-                        : lockDueRefunds(sql, queue, size, inProgress);
+                        ? readDueLookups(tx, queue, size)
+                        : lockDueRefunds(tx, queue, size, inProgress);
             }
         }
 
@@ -522,8 +523,8 @@ public final class Admissions implements Claims.RateLimiter {
          * If its refunds head the queue, each round searches only the next rows behind them. Otherwise each of 2,000 refunds of one
          * payment would be read again in every round until its send.
          */
-        private List<Work> lockDueRefunds(DSLContext sql, WorkQueue queue, int size, RefundsInProgress inProgress) {
-            List<AdmittedRefund> oldest = lockOldest(sql, queue, inProgress.isNotAdded(), size);
+        private List<Work> lockDueRefunds(Tx tx, WorkQueue queue, int size, RefundsInProgress inProgress) {
+            List<AdmittedRefund> oldest = lockOldest(tx, queue, inProgress.isNotAdded(), size);
             List<Work> page = new ArrayList<>(
                     oldest.stream().filter(inProgress::hasRoomFor).toList());
             if (oldest.size() == size && page.size() < size) {
@@ -531,11 +532,11 @@ public final class Admissions implements Claims.RateLimiter {
                         .isNotAdded()
                         .and(REFUND_JOBS.ID.notIn(
                                 oldest.stream().map(AdmittedRefund::jobId).toList()));
-                List<Long> ids = scanOf(queue).next(sql, isNew.and(inProgress.hasRoom()), size).stream()
+                List<Long> ids = scanOf(queue).next(tx, isNew.and(inProgress.hasRoom()), size).stream()
                         .map(row -> row.get(REFUND_JOBS.ID))
                         .toList();
                 if (!ids.isEmpty()) {
-                    page.addAll(lockOldest(sql, queue, REFUND_JOBS.ID.in(ids), ids.size()));
+                    page.addAll(lockOldest(tx, queue, REFUND_JOBS.ID.in(ids), ids.size()));
                 }
             }
             return page;
@@ -551,8 +552,8 @@ public final class Admissions implements Claims.RateLimiter {
                             ROWS_SEARCHED_BEHIND_BLOCKED_PAYMENT));
         }
 
-        private List<AdmittedRefund> lockOldest(DSLContext sql, WorkQueue queue, Condition which, int size) {
-            return sql.select(
+        private List<AdmittedRefund> lockOldest(Tx tx, WorkQueue queue, Condition which, int size) {
+            return tx.select(
                             REFUND_JOBS.ID,
                             REFUND_JOBS.CALLER,
                             REFUND_JOBS.OPERATION_KEY,
@@ -589,7 +590,7 @@ public final class Admissions implements Claims.RateLimiter {
          * Reads due lookups, the newest first in one round and the oldest in the next. So the lookups for a large settlement file do not
          * delay the one for a new webhook, and a stream of webhooks does not starve the file's.
          */
-        private List<Work> readDueLookups(DSLContext sql, WorkQueue queue, int size) {
+        private List<Work> readDueLookups(Tx tx, WorkQueue queue, int size) {
             provider.newestLookupsFirst = !provider.newestLookupsFirst;
             SortOrder order = provider.newestLookupsFirst ? SortOrder.DESC : SortOrder.ASC;
             List<String> busySubjects = List.copyOf(provider.subjectsInFlight);
@@ -614,7 +615,7 @@ public final class Admissions implements Claims.RateLimiter {
                     .limit(size);
             Map<String, Work> firstBySubject = new LinkedHashMap<>();
             for (var row :
-                    sql.fetch(outflows.unionAll(reads).orderBy(DSL.inline(4).sort(order)))) {
+                    tx.fetch(outflows.unionAll(reads).orderBy(DSL.inline(4).sort(order)))) {
                 var lookUp = new Lookup(row.value1(), row.value2(), row.value3(), new Permits(name, 1));
                 firstBySubject.putIfAbsent(lookUp.subject(), lookUp);
             }
@@ -624,7 +625,7 @@ public final class Admissions implements Claims.RateLimiter {
 
     /** Whether the refund is still admitted, and no worker has claimed it since that admission. Reads the database. */
     public boolean isUnclaimed(AdmittedRefund refund) {
-        return transactions.read(sql -> sql.fetchExists(
+        return transactions.read(tx -> tx.fetchExists(
                 REFUND_JOBS,
                 REFUND_JOBS.ID.eq(refund.jobId()),
                 REFUND_JOBS.LANE.eq(Lane.ADMITTED),

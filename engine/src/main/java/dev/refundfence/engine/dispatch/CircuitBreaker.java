@@ -1,4 +1,5 @@
 package dev.refundfence.engine.dispatch;
+import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.PROVIDER_CONTROLS;
 import static dev.refundfence.engine.schema.Tables.REFUND_ATTEMPTS;
@@ -17,7 +18,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import org.jooq.Condition;
-import org.jooq.DSLContext;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -66,8 +66,8 @@ record CircuitBreaker(
     }
 
     /** Makes that refund the probe. Returns false if the breaker has changed since it was read, as when another instance was first. */
-    boolean tryToBeginProbe(DSLContext sql, long jobId, Instant now) {
-        return sql.update(PROVIDER_CONTROLS)
+    boolean tryToBeginProbe(Tx tx, long jobId, Instant now) {
+        return tx.update(PROVIDER_CONTROLS)
                         .set(PROVIDER_CONTROLS.BREAKER_PROBE_JOB_ID, jobId)
                         .set(PROVIDER_CONTROLS.BREAKER_PROBE_AT, now)
                         .where(isUnchanged())
@@ -81,8 +81,8 @@ record CircuitBreaker(
         if (result == ProbeResult.UNDER_WAY) {
             return;
         }
-        int updated = transactions.write(sql -> {
-            var update = sql.update(PROVIDER_CONTROLS).setNull(PROVIDER_CONTROLS.BREAKER_PROBE_JOB_ID);
+        int updated = transactions.write(tx -> {
+            var update = tx.update(PROVIDER_CONTROLS).setNull(PROVIDER_CONTROLS.BREAKER_PROBE_JOB_ID);
             if (result == ProbeResult.ANSWERED) {
                 update = update.setNull(PROVIDER_CONTROLS.BREAKER_OPENED_AT);
             } else if (result == ProbeResult.UNANSWERED) {
@@ -98,13 +98,13 @@ record CircuitBreaker(
         }
     }
 
-    private ProbeResult readProbeResult(DSLContext sql) {
+    private ProbeResult readProbeResult(Tx tx) {
         // The refund first: if no worker has it, the attempts that are read afterwards are complete.
-        boolean isWithWorker = sql.fetchExists(
+        boolean isWithWorker = tx.fetchExists(
                 REFUND_JOBS,
                 REFUND_JOBS.ID.eq(probeJobId),
                 REFUND_JOBS.LANE.eq(Lane.ADMITTED).or(REFUND_JOBS.STATE.eq(RefundState.RUNNING)));
-        List<RefundAttemptsRecord> sends = sql.fetch(
+        List<RefundAttemptsRecord> sends = tx.fetch(
                 REFUND_ATTEMPTS,
                 REFUND_ATTEMPTS.JOB_ID.eq(probeJobId),
                 REFUND_ATTEMPTS.KIND.eq(NextAction.SEND),

@@ -25,14 +25,14 @@ public record PaymentReadQuota(Transactions transactions) {
      */
     public Optional<Duration> reserve(String provider, double requestsPerSecond, int requests, Duration longestWait) {
         String name = provider + "/reads";
-        return transactions.write(sql -> {
+        return transactions.write(tx -> {
             // The update changes nothing, but takes the exclusive lock.
-            sql.execute(
+            tx.execute(
                     "INSERT INTO provider_rate_limits (provider, permits_used_until) VALUES (?, '1970-01-01')"
                             + " ON DUPLICATE KEY UPDATE provider = provider",
                     name);
-            var row = sql.fetchSingle(PROVIDER_RATE_LIMITS, PROVIDER_RATE_LIMITS.PROVIDER.eq(name));
-            Instant now = DatabaseClock.read(sql);
+            var row = tx.fetchSingle(PROVIDER_RATE_LIMITS, PROVIDER_RATE_LIMITS.PROVIDER.eq(name));
+            Instant now = DatabaseClock.read(tx);
             TokenBucket bucket = TokenBucket.restore(requestsPerSecond, row.getPermitsUsedUntil(), now);
             Duration wait = DatabaseClock.timeLeft(now, bucket.permitsUsedUntil(now));
             boolean fits = wait.compareTo(longestWait) <= 0;

@@ -1,4 +1,5 @@
 package dev.refundfence.engine.dispatch;
+import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.PROVIDER_CONTROLS;
 
@@ -21,7 +22,6 @@ import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
-import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
@@ -87,7 +87,7 @@ public record ProviderControls(Transactions transactions) {
 
     /** Returns the defaults for a provider whose controls were never changed. */
     public ProviderControl get(String provider) {
-        return transactions.read(sql -> read(sql, provider));
+        return transactions.read(tx -> read(tx, provider));
     }
 
     /**
@@ -98,27 +98,27 @@ public record ProviderControls(Transactions transactions) {
      */
     public @Nullable ProviderControl change(String provider, Change change, AuditInfo by) {
         return transactions
-                .write(sql -> Optional.ofNullable(change(sql, provider, change, by)))
+                .write(tx -> Optional.ofNullable(change(tx, provider, change, by)))
                 .orElse(null);
     }
 
-    public static @Nullable ProviderControl change(DSLContext sql, String provider, Change change, AuditInfo by) {
-        ProviderControlsRecord row = lockOrCreateRow(sql, provider, by);
+    public static @Nullable ProviderControl change(Tx tx, String provider, Change change, AuditInfo by) {
+        ProviderControlsRecord row = lockOrCreateRow(tx, provider, by);
         boolean resumes = Boolean.FALSE.equals(change.sendsPaused());
         if (resumes) {
-            RecoveryMode.requireOff(sql);
+            RecoveryMode.requireOff(tx);
         }
-        if (resumes && toControl(sql, row).hasUnseenPause(change.seenChangedAt())) {
+        if (resumes && toControl(tx, row).hasUnseenPause(change.seenChangedAt())) {
             return null;
         }
         if (Boolean.TRUE.equals(change.sendsPaused())) {
-            audit(sql, Kind.PAUSE, provider, by);
-            setPaused(sql, row, true, by);
+            audit(tx, Kind.PAUSE, provider, by);
+            setPaused(tx, row, true, by);
         } else if (resumes && row.getSendsPaused()) {
             // Say who paused and why, because a pause that the application has set has no entry of its own in the audit
             // log.
-            audit(sql, Kind.RESUME, provider + ", paused by " + row.getChangedBy() + ": " + row.getPauseReason(), by);
-            setPaused(sql, row, false, by);
+            audit(tx, Kind.RESUME, provider + ", paused by " + row.getChangedBy() + ": " + row.getPauseReason(), by);
+            setPaused(tx, row, false, by);
             // Operators who know that an outage is over need not wait half an hour for the next probe.
             if (row.getBreakerOpenedAt() != null && row.getBreakerProbeJobId() == null) {
                 row.setBreakerProbeAt(row.getChangedAt());
@@ -127,53 +127,53 @@ public record ProviderControls(Transactions transactions) {
         if (change.requestsPerSecond() != null) {
             BigDecimal rate = BigDecimal.valueOf(change.requestsPerSecond());
             String detail = provider + ", " + rate.stripTrailingZeros().toPlainString() + " requests per second";
-            audit(sql, Kind.SET_RATE_LIMIT, detail, by);
+            audit(tx, Kind.SET_RATE_LIMIT, detail, by);
             row.setRequestsPerSecond(rate);
             // The slowdown is a share of the old limit, and would make a lower limit lower still.
             row.setSlowedUntil(null);
         }
         row.update();
         // Read again, because the column rounds the rate.
-        return read(sql, provider);
+        return read(tx, provider);
     }
 
     /** Records a top-up of the merchant's balance at the provider. A periodic task then releases the refunds that wait for money. */
     public void reportTopUp(String provider, AuditInfo by) {
-        transactions.write(sql -> {
-            RecoveryMode.requireOff(sql);
-            ProviderControlsRecord row = lockOrCreateRow(sql, provider, by);
-            audit(sql, Kind.REPORT_TOP_UP, provider, by);
-            row.setToppedUpAt(DatabaseClock.read(sql));
+        transactions.write(tx -> {
+            RecoveryMode.requireOff(tx);
+            ProviderControlsRecord row = lockOrCreateRow(tx, provider, by);
+            audit(tx, Kind.REPORT_TOP_UP, provider, by);
+            row.setToppedUpAt(DatabaseClock.read(tx));
             row.setToppedUpBy(by.operator());
             return row.update();
         });
     }
 
-    private static void audit(DSLContext sql, Kind kind, String detail, AuditInfo by) {
-        OperatorActions.record(sql, new Action(by.operator(), kind, null, detail, by.reason()));
+    private static void audit(Tx tx, Kind kind, String detail, AuditInfo by) {
+        OperatorActions.record(tx, new Action(by.operator(), kind, null, detail, by.reason()));
     }
 
     /** Pauses sends, for example after rejected credentials. An existing pause keeps its reason. Returns whether this call paused them. */
     public boolean pauseAutomatically(String reason, String provider) {
-        return transactions.run(sql -> pauseAutomatically(sql, reason, provider));
+        return transactions.run(tx -> pauseAutomatically(tx, reason, provider));
     }
 
-    public static TransactionResult<Boolean> pauseAutomatically(DSLContext sql, String reason, String provider) {
+    public static TransactionResult<Boolean> pauseAutomatically(Tx tx, String reason, String provider) {
         AuditInfo by = new AuditInfo(Transitions.SYSTEM_ACTOR, reason);
-        ProviderControlsRecord row = lockOrCreateRow(sql, provider, by);
+        ProviderControlsRecord row = lockOrCreateRow(tx, provider, by);
         if (row.getSendsPaused()) {
             return TransactionResult.rollBack(false);
         }
-        setPaused(sql, row, true, by);
+        setPaused(tx, row, true, by);
         row.update();
         return TransactionResult.commit(true);
     }
 
     /** Lowers the rate of all instances for that many rejections. {@code limit}: the provider's rate limit, in requests a second. */
     Slowdown slowDown(String provider, int rejections, double limit) {
-        return transactions.write(sql -> {
-            ProviderControlsRecord row = lockOrCreateUnchangedRow(sql, provider);
-            Instant now = DatabaseClock.read(sql);
+        return transactions.write(tx -> {
+            ProviderControlsRecord row = lockOrCreateUnchangedRow(tx, provider);
+            Instant now = DatabaseClock.read(tx);
             Slowdown slowdown = Slowdown.restore(row.getSlowedUntil(), now).afterRejections(rejections, limit);
             row.setSlowedUntil(now.plus(slowdown.left()));
             row.update();
@@ -183,12 +183,12 @@ public record ProviderControls(Transactions transactions) {
 
     /** Opens the provider's {@link CircuitBreaker} for all instances. Does nothing if it is open. */
     public void openBreaker(String provider, ProviderContract contract) {
-        boolean opened = transactions.write(sql -> {
-            ProviderControlsRecord row = lockOrCreateUnchangedRow(sql, provider);
+        boolean opened = transactions.write(tx -> {
+            ProviderControlsRecord row = lockOrCreateUnchangedRow(tx, provider);
             if (row.getBreakerOpenedAt() != null) {
                 return false;
             }
-            Instant now = DatabaseClock.read(sql);
+            Instant now = DatabaseClock.read(tx);
             row.setBreakerOpenedAt(now);
             row.setBreakerFailedProbes(0);
             row.setBreakerProbeAt(now.plus(ProbeIntervals.after(0, contract)));
@@ -201,44 +201,44 @@ public record ProviderControls(Transactions transactions) {
         }
     }
 
-    private static ProviderControlsRecord lockOrCreateRow(DSLContext sql, String provider, AuditInfo by) {
-        return lockOrCreateRow(sql, provider, by.operator(), DatabaseClock.NOW);
+    private static ProviderControlsRecord lockOrCreateRow(Tx tx, String provider, AuditInfo by) {
+        return lockOrCreateRow(tx, provider, by.operator(), DatabaseClock.NOW);
     }
 
     // A new row is dated 1970, because a recent changed_at would look like a resume, which restarts the time limits of
     // waiting refunds.
-    private static ProviderControlsRecord lockOrCreateUnchangedRow(DSLContext sql, String provider) {
+    private static ProviderControlsRecord lockOrCreateUnchangedRow(Tx tx, String provider) {
         return lockOrCreateRow(
-                sql, provider, Transitions.SYSTEM_ACTOR, DSL.val(Instant.EPOCH, PROVIDER_CONTROLS.CHANGED_AT));
+                tx, provider, Transitions.SYSTEM_ACTOR, DSL.val(Instant.EPOCH, PROVIDER_CONTROLS.CHANGED_AT));
     }
 
     private static ProviderControlsRecord lockOrCreateRow(
-            DSLContext sql, String provider, String changedBy, Field<Instant> changedAt) {
-        var insert = sql.insertInto(PROVIDER_CONTROLS)
+            Tx tx, String provider, String changedBy, Field<Instant> changedAt) {
+        var insert = tx.insertInto(PROVIDER_CONTROLS)
                 .set(PROVIDER_CONTROLS.PROVIDER, provider)
                 .set(PROVIDER_CONTROLS.CHANGED_BY, changedBy)
                 .set(PROVIDER_CONTROLS.CHANGED_AT, changedAt);
         // Plain SQL, because MariaDB rejects what jOOQ generates for MySQL.
-        sql.execute("{0} ON DUPLICATE KEY UPDATE provider = provider", insert);
-        return sql.selectFrom(PROVIDER_CONTROLS)
+        tx.execute("{0} ON DUPLICATE KEY UPDATE provider = provider", insert);
+        return tx.selectFrom(PROVIDER_CONTROLS)
                 .where(PROVIDER_CONTROLS.PROVIDER.eq(provider))
                 .forUpdate()
                 .fetchSingle();
     }
 
-    private static void setPaused(DSLContext sql, ProviderControlsRecord row, boolean paused, AuditInfo by) {
+    private static void setPaused(Tx tx, ProviderControlsRecord row, boolean paused, AuditInfo by) {
         row.setSendsPaused(paused);
         row.setPauseReason(paused ? by.reason() : null);
         row.setChangedBy(by.operator());
-        row.setChangedAt(DatabaseClock.read(sql));
+        row.setChangedAt(DatabaseClock.read(tx));
     }
 
-    public static ProviderControl read(DSLContext sql, String provider) {
-        ProviderControlsRecord row = sql.fetchOne(PROVIDER_CONTROLS, PROVIDER_CONTROLS.PROVIDER.eq(provider));
-        return row == null ? ProviderControl.untouched(provider) : toControl(sql, row);
+    public static ProviderControl read(Tx tx, String provider) {
+        ProviderControlsRecord row = tx.fetchOne(PROVIDER_CONTROLS, PROVIDER_CONTROLS.PROVIDER.eq(provider));
+        return row == null ? ProviderControl.untouched(provider) : toControl(tx, row);
     }
 
-    private static ProviderControl toControl(DSLContext sql, ProviderControlsRecord row) {
+    private static ProviderControl toControl(Tx tx, ProviderControlsRecord row) {
         BigDecimal limit = row.getRequestsPerSecond();
         boolean wasChanged = row.getSendsPaused() || row.getChangedAt().isAfter(Instant.EPOCH);
         return new ProviderControl(
@@ -248,7 +248,7 @@ public record ProviderControls(Transactions transactions) {
                 limit == null ? null : limit.doubleValue(),
                 wasChanged ? row.getChangedBy() : null,
                 wasChanged ? row.getChangedAt() : null,
-                Slowdown.restore(row.getSlowedUntil(), DatabaseClock.read(sql)),
+                Slowdown.restore(row.getSlowedUntil(), DatabaseClock.read(tx)),
                 row.getBreakerOpenedAt());
     }
 }

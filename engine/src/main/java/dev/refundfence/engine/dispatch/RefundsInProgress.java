@@ -1,4 +1,5 @@
 package dev.refundfence.engine.dispatch;
+import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
@@ -10,7 +11,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jooq.Condition;
-import org.jooq.DSLContext;
 import org.jooq.impl.DSL;
 
 /**
@@ -28,12 +28,12 @@ final class RefundsInProgress {
     private final List<Long> addedJobIds = new ArrayList<>();
 
     /** Leaves out admissions and claims that have expired by {@code now}, because nobody works on those refunds. */
-    RefundsInProgress(DSLContext sql, String provider, String account, Instant now) {
+    RefundsInProgress(Tx tx, String provider, String account, Instant now) {
         Condition unexpired = DSL.and(
                 REFUND_JOBS.PROVIDER.eq(provider),
                 REFUND_JOBS.PROVIDER_ACCOUNT.eq(account),
                 REFUND_JOBS.DUE_AT.gt(now));
-        sql.select(REFUND_JOBS.ID, REFUND_JOBS.CALLER, REFUND_JOBS.PAYMENT_ID)
+        tx.select(REFUND_JOBS.ID, REFUND_JOBS.CALLER, REFUND_JOBS.PAYMENT_ID)
                 .from(REFUND_JOBS.forceIndex("ix_refund_jobs_queue"))
                 .where(unexpired, REFUND_JOBS.LANE.eq(Lane.ADMITTED))
                 .union(DSL.select(REFUND_JOBS.ID, REFUND_JOBS.CALLER, REFUND_JOBS.PAYMENT_ID)

@@ -1,4 +1,5 @@
 package dev.refundfence.engine.dispatch;
+import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
@@ -9,7 +10,6 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import org.jooq.Condition;
-import org.jooq.DSLContext;
 import org.jooq.Records;
 import org.jooq.impl.DSL;
 
@@ -35,8 +35,8 @@ public record WorkQueue(String provider, String account, Lane lane, String calle
             ) lookups GROUP BY provider, provider_account""";
 
     /** All queues that are not empty. */
-    public static List<WorkQueue> readAll(DSLContext sql) {
-        return sql
+    public static List<WorkQueue> readAll(Tx tx) {
+        return tx
                 .resultQuery(QUEUE_HEADS_SQL)
                 .coerce(
                         REFUND_JOBS.PROVIDER,

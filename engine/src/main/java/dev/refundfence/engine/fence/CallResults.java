@@ -1,4 +1,6 @@
 package dev.refundfence.engine.fence;
+import dev.refundfence.engine.db.Tx;
+import dev.refundfence.engine.types.ProviderDirectory;
 
 import static dev.refundfence.engine.schema.Tables.REFUND_ATTEMPTS;
 
@@ -29,7 +31,6 @@ import dev.refundfence.sql.TransactionResult;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
-import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,7 +39,7 @@ import org.slf4j.LoggerFactory;
  * Stores the result of a provider call. A result is evidence, so it is stored even if the worker's fence is out of date. Storing a result
  * never ends a claim.
  */
-record CallResults(Function<String, @Nullable ProviderContract> contracts) {
+record CallResults(ProviderDirectory providers) {
 
     private static final Logger LOG = LoggerFactory.getLogger(CallResults.class);
 
@@ -58,23 +59,23 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
      * <p>If the claim has ended, this returns false and rolls back. The rollback releases the refund's lock, which the worker must not hold
      * while it then waits for the payment's lock.
      */
-    static TransactionResult<Boolean> storeSuccessIfStillClaimed(DSLContext sql, CallResult result) {
-        RefundJobsRecord row = new FenceStatements(sql, result.fence()).lock();
+    static TransactionResult<Boolean> storeSuccessIfStillClaimed(Tx tx, CallResult result) {
+        RefundJobsRecord row = new FenceStatements(tx, result.fence()).lock();
         if (row == null) {
             return TransactionResult.rollBack(false);
         }
         PausePoint.ROW_LOCKED.reach();
-        recordOutcome(sql, result);
+        recordOutcome(tx, result);
         var origin = new Origin(
                 row.getProvider(), row.getProviderAccount(), ReportSource.SEND, Origin.Grade.LATEST_PROOF, true);
         ObservationLog.append(
-                sql,
+                tx,
                 origin,
                 dedupKey(result),
                 reference(row, result),
                 result.outcome(),
                 Objects.requireNonNull(result.response()));
-        Transactions.reportAfterCommit(sql, new MetricEvent.EvidenceStored("send", true));
+        tx.reportAfterCommit(new MetricEvent.EvidenceStored("send", true));
 
         return TransactionResult.commit(true);
     }
@@ -83,9 +84,9 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
      * Records the outcome of a call that has started. Returns false if the call already has an outcome. The call is found by its claim ID,
      * because a restored database can issue the same attempt number twice.
      */
-    private static boolean recordOutcome(DSLContext sql, CallResult result) {
+    private static boolean recordOutcome(Tx tx, CallResult result) {
         ProviderOutcome outcome = result.outcome();
-        int rows = sql.update(REFUND_ATTEMPTS)
+        int rows = tx.update(REFUND_ATTEMPTS)
                 .set(REFUND_ATTEMPTS.OUTCOME, OutcomeKind.of(outcome))
                 .set(
                         REFUND_ATTEMPTS.STOP_REASON,
@@ -100,8 +101,8 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
     }
 
     /** Stores any result, and applies it to our records of the payment. */
-    StoreOutcome store(DSLContext sql, CallResult result) {
-        LockedRefund refund = LockedRefund.lock(sql, result.key());
+    StoreOutcome store(Tx tx, CallResult result) {
+        LockedRefund refund = LockedRefund.lock(tx, result.key());
         if (refund == null) {
             LOG.error(
                     "refund {} is missing from the database; its provider call returned {}",
@@ -110,7 +111,7 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
             return StoreOutcome.REFUND_LOST;
         }
         ProviderOutcome outcome = result.outcome();
-        if (recordOutcome(refund.sql, result)
+        if (recordOutcome(refund.tx, result)
                 && result.kind() == NextAction.SEND
                 && outcome instanceof ProviderOutcome.Declined declined
                 && declined.replayed()) {
@@ -140,7 +141,7 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
      */
     private static void markEarlierSendsDeclined(LockedRefund refund, long replayedAttempt) {
 
-        refund.sql
+        refund.tx
                 .update(REFUND_ATTEMPTS)
                 .set(REFUND_ATTEMPTS.OUTCOME, OutcomeKind.DECLINED)
                 .set(
@@ -174,7 +175,7 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
      * Stores the response for a refund that is missing from the database, as an unconfirmed report about its payment. Returns the
      * observation's ID.
      */
-    static long storeResponseOfLostRefund(DSLContext sql, String account, SendRequest send, CallResult result) {
+    static long storeResponseOfLostRefund(Tx tx, String account, SendRequest send, CallResult result) {
         var origin = new Origin(send.provider(), account, source(result), Origin.Grade.HINT, true);
         ReportedRefund reported = ReportedRefund.of(result.outcome(), send.amount());
         if (reported != null) {
@@ -183,28 +184,27 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
                     List.of(send.providerPaymentId()),
                     reported.amount(),
                     reported.status());
-            EvidenceApplier.applyReport(sql, null, withPayment, origin, result.outcome());
+            EvidenceApplier.applyReport(tx, null, withPayment, origin, result.outcome());
         }
         var about = new ObservationLog.RefundReference(
                 null, null, send.providerKey().value(), null);
         return ObservationLog.append(
-                sql, origin, dedupKey(result), about, result.outcome(), Objects.requireNonNull(result.response()));
+                tx, origin, dedupKey(result), about, result.outcome(), Objects.requireNonNull(result.response()));
     }
 
     private void storeAndApplyResponse(LockedRefund refund, CallResult result, Response response, boolean late) {
         RefundJobsRecord row = refund.row;
 
-        ProviderContract contract = contracts.apply(row.getProvider());
+        ProviderContract contract = providers.contract(row.getProvider());
         Origin origin = refund.payment.origin(
                 source(result),
                 late ? Origin.Grade.PROOF : Origin.Grade.LATEST_PROOF,
                 contract == null || contract.isFailureFinal());
         long id =
                 refund.appendObservation(origin, dedupKey(result), reference(row, result), result.outcome(), response);
-        Transactions.reportAfterCommit(
-                refund.sql, new MetricEvent.EvidenceStored(origin.source().word(), true));
+        refund.tx.reportAfterCommit(new MetricEvent.EvidenceStored(origin.source().word(), true));
         if (late) {
-            Transactions.reportAfterCommit(refund.sql, new MetricEvent.LateResponse());
+            refund.tx.reportAfterCommit(new MetricEvent.LateResponse());
             // The worker no longer holds the claim, so flag its response for the next worker to evaluate. A response
             // that arrives in time needs no flag: FencedWrites evaluates it before the claim ends, and so before any
             // other send.

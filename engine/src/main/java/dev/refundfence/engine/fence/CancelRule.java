@@ -60,7 +60,7 @@ public final class CancelRule {
      * @param code stored as the refund's failure code, so that a requester can recognize its own cancels; may be null
      */
     public static void cancel(LockedRefund refund, String actor, @Nullable String code) {
-        refund.sql
+        refund.tx
                 .update(REVIEW_RESOLUTIONS)
                 .set(REVIEW_RESOLUTIONS.STATUS, ProposalStatus.OUTDATED)
                 .where(

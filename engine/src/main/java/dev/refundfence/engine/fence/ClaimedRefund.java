@@ -1,4 +1,5 @@
 package dev.refundfence.engine.fence;
+import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
@@ -8,7 +9,6 @@ import dev.refundfence.engine.types.TransitionCause;
 import dev.refundfence.refund.Fence;
 import java.time.Duration;
 import java.util.Objects;
-import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,9 +32,9 @@ final class ClaimedRefund {
      * Locks the refund. Returns null unless the fence belongs to the refund's current claim. A claim whose lease has expired stays current
      * until another worker takes over.
      */
-    static @Nullable ClaimedRefund lock(DSLContext sql, Fence fence) {
-        var fenced = new FenceStatements(sql, fence);
-        LockedRefund refund = LockedRefund.lock(sql, REFUND_JOBS.ID.eq(fence.jobId()), id -> fenced.lock());
+    static @Nullable ClaimedRefund lock(Tx tx, Fence fence) {
+        var fenced = new FenceStatements(tx, fence);
+        LockedRefund refund = LockedRefund.lock(tx, REFUND_JOBS.ID.eq(fence.jobId()), id -> fenced.lock());
         if (refund == null) {
             return null;
         }

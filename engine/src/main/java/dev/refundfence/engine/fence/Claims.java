@@ -1,4 +1,7 @@
 package dev.refundfence.engine.fence;
+import dev.refundfence.engine.types.ProviderDirectory;
+import java.util.Objects;
+import dev.refundfence.engine.books.rules.Backoff;
 
 import dev.refundfence.core.NextAction;
 import dev.refundfence.core.RefundKey;
@@ -38,16 +41,10 @@ public final class Claims {
     public static final Duration MAX_WAIT_FOR_ACCOUNT = Duration.ofHours(1);
 
     private final Transactions transactions;
-    private final Holder holder;
-    private final Function<String, @Nullable String> accountByProvider;
+    private final ProviderDirectory providers;
+private final String worker;
+private final Duration shortestLease;
 
-    /**
-     * The process that claims refunds through this object.
-     *
-     * @param worker the process's name in the refund's history; at most 128 characters
-     * @param leases the lease duration for each provider. No other worker can take over during the lease, by the database's clock
-     */
-    public record Holder(String worker, Function<String, Duration> leases) {}
 
     /** What a claim needs from the dispatcher, which admits refunds within their provider's rate limit. Thread-safe. */
     public interface RateLimiter {
@@ -82,11 +79,15 @@ public final class Claims {
         void returnPermits(Permits permits);
     }
 
-    /** {@code accountByProvider} returns the merchant account that this process uses at a provider, or null if none is configured. */
-    public Claims(Transactions transactions, Holder holder, Function<String, @Nullable String> accountByProvider) {
+    /**
+     * @param worker this process's name in the refund's history; at most 128 characters
+     * @param shortestLease how long no other worker can take over, by the database's clock. A slow provider gets a longer lease
+     */
+    public Claims(Transactions transactions, ProviderDirectory providers, String worker, Duration shortestLease) {
         this.transactions = transactions;
-        this.holder = holder;
-        this.accountByProvider = accountByProvider;
+        this.providers = providers;
+        this.worker = worker;
+        this.shortestLease = shortestLease;
     }
 
     /**
@@ -97,8 +98,8 @@ public final class Claims {
      * @param claimId a random ID, which the workflow generates before it claims
      */
     public ClaimResult claim(RefundKey key, UUID claimId, RateLimiter limiter) {
-        ClaimResult claimResult = transactions.run(sql -> {
-            LockedRefund refund = LockedRefund.lock(sql, key);
+        ClaimResult claimResult = transactions.run(tx -> {
+            LockedRefund refund = LockedRefund.lock(tx, key);
             if (refund == null) {
                 return TransactionResult.rollBack(new ClaimResult(Status.NOT_FOUND, null, null, null));
             }
@@ -176,7 +177,7 @@ public final class Claims {
             return false;
         }
         refund.row.setPermits(permits.count());
-        Transactions.afterRollback(refund.sql, () -> limiter.returnPermits(permits));
+        refund.tx.afterRollback(() -> limiter.returnPermits(permits));
         return true;
     }
 
@@ -224,7 +225,7 @@ public final class Claims {
         if (due == null || due.isAfter(refund.now())) {
             return false;
         }
-        String account = accountByProvider.apply(refund.row.getProvider());
+        String account = providers.account(refund.row.getProvider());
         return account == null
                 || (!account.equals(refund.row.getProviderAccount())
                         && refund.now().isBefore(due.plus(MAX_WAIT_FOR_ACCOUNT)));
@@ -251,26 +252,32 @@ public final class Claims {
         RefundSchedule.clearWakeUp(refund);
         row.setAttempt(granted.attempt().number());
         row.setClaimId(claimId.toString());
-        row.setLeaseUntil(refund.now().plus(holder.leases().apply(row.getProvider())));
+        row.setLeaseUntil(refund.now().plus(lease(row.getProvider())));
 
-        var fenced = new FenceStatements(refund.sql, granted);
+        var fenced = new FenceStatements(refund.tx, granted);
         boolean matched = expired == null
-                ? Transitions.apply(refund, TransitionCause.CLAIMED, holder.worker(), action.word(), fenced::claim)
+                ? Transitions.apply(refund, TransitionCause.CLAIMED, worker, action.word(), fenced::claim)
                 : takeOver(refund, expired, granted);
         if (!matched) {
             throw refund.changedUnderLock();
         }
-        fenced.openAttempt(action, holder.worker(), refund.now());
+        fenced.openAttempt(action, worker, refund.now());
         return claimed(refund);
     }
 
-    private boolean takeOver(LockedRefund refund, Fence expired, Fence successor) {
-        Transactions.reportAfterCommit(refund.sql, new MetricEvent.ClaimTakenOver());
-        var fenced = new FenceStatements(refund.sql, expired);
+    /** The lease is long enough to start and finish this provider's longest call. */
+private Duration lease(String provider) {
+Duration longestCall = Objects.requireNonNull(providers.contract(provider)).longestCallTimeout();
+return Backoff.longer(shortestLease, longestCall.plus(FencedCalls.MAX_DELAY_AFTER_CLAIM));
+}
+
+private boolean takeOver(LockedRefund refund, Fence expired, Fence successor) {
+        refund.tx.reportAfterCommit(new MetricEvent.ClaimTakenOver());
+        var fenced = new FenceStatements(refund.tx, expired);
         return Transitions.apply(
                 refund,
                 TransitionCause.TAKEN_OVER,
-                holder.worker(),
+                worker,
                 NextAction.RECONCILE.word(),
                 changes -> fenced.takeOver(successor, changes)
                         && fenced.closeAttempt(TransitionCause.TAKEN_OVER, refund.now()));

@@ -62,7 +62,7 @@ public final class DataLossReview {
      * reports the first payout, only an operator can discover it.
      */
     private static boolean mayReplaceCancelledRefund(LockedRefund refund, Instant lossAt) {
-        return refund.sql.fetchExists(
+        return refund.tx.fetchExists(
                 REFUND_JOBS.forceIndex("ix_refund_jobs_payment"),
                 PaymentTables.refundsOf(refund.payment.row()),
                 REFUND_JOBS.SUMMED.isFalse(),
@@ -72,7 +72,7 @@ public final class DataLossReview {
     }
 
     private static boolean hasDecisionToSendSince(LockedRefund refund, Instant since) {
-        return refund.sql.fetchExists(
+        return refund.tx.fetchExists(
                 REVIEW_RESOLUTIONS,
                 REVIEW_RESOLUTIONS.JOB_ID.eq(refund.row.getId()),
                 REVIEW_RESOLUTIONS.EFFECT_KIND.eq(MoneyEffect.SEND),

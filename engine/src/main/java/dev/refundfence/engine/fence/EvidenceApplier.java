@@ -1,4 +1,5 @@
 package dev.refundfence.engine.fence;
+import dev.refundfence.engine.db.Tx;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
@@ -32,7 +33,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
-import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -74,12 +74,12 @@ public final class EvidenceApplier {
      * Call this after saving an outflow that operators have confirmed. If the outflow pays an open refund, the refund gets one more lookup.
      * Its worker then completes the refund, unless the lookup shows it as pending or failed.
      */
-    public static void onOutflowConfirmedByOperators(DSLContext sql, Outflow confirmed) {
+    public static void onOutflowConfirmedByOperators(Tx tx, Outflow confirmed) {
         Long refundId = confirmed.paysRefundId();
         if (refundId == null) {
             return;
         }
-        LockedRefund refund = LockedRefund.lock(sql, refundId);
+        LockedRefund refund = LockedRefund.lock(tx, refundId);
         if (!refund.state().isClosed()
                 && refund.currentFence() == null
                 && refund.payoutConfirmedByOperators() != null) {
@@ -108,21 +108,21 @@ public final class EvidenceApplier {
      * @param outcome what the report means for that refund
      */
     public static LockedOutflow applyReport(
-            DSLContext sql,
+            Tx tx,
             @Nullable LockedRefund refund,
             ReportedRefund reported,
             Origin origin,
             ProviderOutcome outcome) {
         if (refund == null) {
-            LockedPayment.lock(sql, origin.provider(), origin.account(), reported.providerPaymentIds());
+            LockedPayment.lock(tx, origin.provider(), origin.account(), reported.providerPaymentIds());
         }
-        LockedOutflow outflow = LockedOutflow.lockOrAdd(sql, origin, OutflowKind.REFUND, reported.providerRefundId());
+        LockedOutflow outflow = LockedOutflow.lockOrAdd(tx, origin, OutflowKind.REFUND, reported.providerRefundId());
         boolean declinedAndPaid = refund != null && isReportedAsDeclinedAndPaid(refund, outflow, reported, outcome);
         outflow.applyReport(reported, origin, refund == null ? null : refund.row);
         if (refund != null && hasArrivedBeforeResponse(outflow.outflow(), refund)) {
             outflow.lookUpNoEarlierThan(refund.row.getLeaseUntil());
         }
-        saveOutflow(sql, refund, outflow, outcome instanceof Failed failed ? failed.code() : "failed");
+        saveOutflow(tx, refund, outflow, outcome instanceof Failed failed ? failed.code() : "failed");
         if (refund != null
                 && origin.source().isSettlementFileOrOperator()
                 && reported.status() == ReportedRefund.Status.FAILED
@@ -137,7 +137,7 @@ public final class EvidenceApplier {
                 // ID.
                 Stream.concat(
                                 LockedPayment.lock(
-                                        sql, origin.provider(), origin.account(), reported.providerPaymentIds())
+                                        tx, origin.provider(), origin.account(), reported.providerPaymentIds())
                                         .stream(),
                                 Stream.ofNullable(outflow.payment()))
                         .distinct()
@@ -210,7 +210,7 @@ public final class EvidenceApplier {
                 && !recordedId.equals(returnId)
                 && !refund.history().refundIdsFailedUnderEarlierKeys().contains(returnId)) {
             var returned = new ReportedRefund(recordedId, List.of(), null, ReportedRefund.Status.FAILED);
-            applyReport(refund.sql, null, returned, origin, returned.outcome());
+            applyReport(refund.tx, null, returned, origin, returned.outcome());
         }
     }
 
@@ -220,17 +220,17 @@ public final class EvidenceApplier {
         ReportedRefund reported = ReportedRefund.of(outcome, requested);
         String id = response.providerRefundId();
         if (reported != null) {
-            applyReport(refund.sql, refund, reported, origin, outcome);
+            applyReport(refund.tx, refund, reported, origin, outcome);
         } else if (outcome instanceof ProviderOutcome.Ambiguous(List<String> candidates)) {
             List<String> payment = List.of(refund.payment.row().getProviderPaymentId());
             for (String candidate : candidates) {
                 // Reporting this proven refund as a hint would trigger another confirmation. That would wake our
                 // refund, only to repeat the same ambiguous lookup.
-                if (isProvenToHaveLeft(refund.sql, origin, candidate)) {
+                if (isProvenToHaveLeft(refund.tx, origin, candidate)) {
                     continue;
                 }
                 var possibleRefund = new ReportedRefund(candidate, payment, null, ReportedRefund.Status.PENDING);
-                applyReport(refund.sql, null, possibleRefund, origin.with(Origin.Grade.HINT), outcome);
+                applyReport(refund.tx, null, possibleRefund, origin.with(Origin.Grade.HINT), outcome);
             }
         } else if (id != null && (outcome instanceof ProviderOutcome.Mismatch || outcome instanceof Unknown)) {
             // Neither Mismatch nor Unknown says whether money was paid. So record an unconfirmed outflow, which
@@ -243,12 +243,12 @@ public final class EvidenceApplier {
             // Pass failureIsFinal as true. Otherwise this unclear response could make a refund that is proven to have
             // failed reduce the refundable balance again.
             Origin hint = refund.payment.origin(origin.source(), Origin.Grade.HINT, true);
-            applyReport(refund.sql, refund, unclear, hint, outcome);
+            applyReport(refund.tx, refund, unclear, hint, outcome);
         }
     }
 
-    private static boolean isProvenToHaveLeft(DSLContext sql, Origin origin, String providerRefundId) {
-        OutflowsRecord row = Outflows.findRefund(sql, origin.provider(), origin.account(), providerRefundId);
+    private static boolean isProvenToHaveLeft(Tx tx, Origin origin, String providerRefundId) {
+        OutflowsRecord row = Outflows.findRefund(tx, origin.provider(), origin.account(), providerRefundId);
         return row != null && Outflows.toOutflow(row).status().proven() == ReportedRefund.Status.SUCCEEDED;
     }
 
@@ -260,14 +260,14 @@ public final class EvidenceApplier {
      * @param code why the money was returned, as the caller will see it
      */
     public static boolean saveOutflow(
-            DSLContext sql, @Nullable LockedRefund locked, LockedOutflow outflow, String code) {
+            Tx tx, @Nullable LockedRefund locked, LockedOutflow outflow, String code) {
         boolean changed = outflow.save();
         Long paidRefundId = outflow.outflow().paysRefundId();
         if (paidRefundId != null && outflow.isNewlyReversed()) {
             markReturnedIfUnpaid(
                     locked != null && paidRefundId.equals(locked.row.getId())
                             ? locked
-                            : LockedRefund.lock(sql, paidRefundId),
+                            : LockedRefund.lock(tx, paidRefundId),
                     code);
         }
 
@@ -282,9 +282,7 @@ public final class EvidenceApplier {
             replaceUnconfirmedProviderRefundId(refund);
             new UnclaimedRefund(refund, Transitions.SYSTEM_ACTOR, code).markReturned();
             // The runbook tells operators to search the log for "refund_returned".
-            Transactions.afterCommit(
-                    refund.sql,
-                    () -> LOG.warn(
+            refund.tx.afterCommit(() -> LOG.warn(
                             "refund_returned: job {} was returned ({}); its amount is refundable again",
                             row.getId(),
                             code));
@@ -322,8 +320,8 @@ public final class EvidenceApplier {
      *   <li>Otherwise the result is true if the outflow has no proven status, or has a final status that differs from the report.
      * </ul>
      */
-    public static boolean mustApplyAgain(DSLContext sql, Origin origin, ReportedRefund reported) {
-        OutflowsRecord row = Outflows.findRefund(sql, origin.provider(), origin.account(), reported.providerRefundId());
+    public static boolean mustApplyAgain(Tx tx, Origin origin, ReportedRefund reported) {
+        OutflowsRecord row = Outflows.findRefund(tx, origin.provider(), origin.account(), reported.providerRefundId());
         if (row == null) {
             return false;
         }

@@ -1,4 +1,5 @@
 package dev.refundfence.engine.fence;
+import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.REFUND_ATTEMPTS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
@@ -14,7 +15,6 @@ import dev.refundfence.refund.RefundState;
 import java.time.Duration;
 import java.time.Instant;
 import org.jooq.Condition;
-import org.jooq.DSLContext;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * transaction back. The parameter {@code changes} is the refund's row in memory, and supplies the other changed columns. The columns of the
  * fence itself are always set explicitly here. All times come from the database's clock. Not thread-safe.
  */
-record FenceStatements(DSLContext sql, Fence fence) {
+record FenceStatements(Tx tx, Fence fence) {
 
     /**
      * Matches the refund only while this fence's claim is still the current one.
@@ -56,7 +56,7 @@ record FenceStatements(DSLContext sql, Fence fence) {
 
     /** Assigns a ready refund to this fence. The fence's attempt number must be exactly one higher than the refund's. */
     boolean claim(RefundJobsRecord changes) {
-        int rows = sql.update(REFUND_JOBS)
+        int rows = tx.update(REFUND_JOBS)
                 .set(changes)
                 .set(REFUND_JOBS.STATE, RefundState.RUNNING)
                 .set(REFUND_JOBS.ATTEMPT, fence.attempt().number())
@@ -70,7 +70,7 @@ record FenceStatements(DSLContext sql, Fence fence) {
 
     /** Moves the refund from this fence to {@code successor}. {@link Claims} has already checked that the lease has expired. */
     boolean takeOver(Fence successor, RefundJobsRecord changes) {
-        int rows = sql.update(REFUND_JOBS)
+        int rows = tx.update(REFUND_JOBS)
                 .set(changes)
                 .set(REFUND_JOBS.ATTEMPT, successor.attempt().number())
                 .set(REFUND_JOBS.CLAIM_ID, successor.claimId().toString())
@@ -81,7 +81,7 @@ record FenceStatements(DSLContext sql, Fence fence) {
 
     /** Records the new claim. Unique keys reject an attempt number or a claim ID that was already issued. */
     void openAttempt(NextAction kind, String worker, Instant now) {
-        sql.insertInto(REFUND_ATTEMPTS)
+        tx.insertInto(REFUND_ATTEMPTS)
                 .set(REFUND_ATTEMPTS.JOB_ID, fence.jobId())
                 .set(REFUND_ATTEMPTS.ATTEMPT, fence.attempt().number())
                 .set(REFUND_ATTEMPTS.CLAIM_ID, fence.claimId().toString())
@@ -97,7 +97,7 @@ record FenceStatements(DSLContext sql, Fence fence) {
      */
     @Nullable
     RefundJobsRecord lock() {
-        return sql.selectFrom(REFUND_JOBS)
+        return tx.selectFrom(REFUND_JOBS)
                 .where(refundIsUnderFence())
                 .forUpdate()
                 .fetchOne();
@@ -105,7 +105,7 @@ record FenceStatements(DSLContext sql, Fence fence) {
 
     /** Records that the claim's one provider call starts. If the activity runs a second time, this statement matches no row. */
     boolean beginCall(Instant now) {
-        int rows = sql.update(REFUND_ATTEMPTS)
+        int rows = tx.update(REFUND_ATTEMPTS)
                 .set(REFUND_ATTEMPTS.CALLED_AT, now)
                 .setNull(REFUND_ATTEMPTS.STOP_REASON)
                 .setNull(REFUND_ATTEMPTS.DETAIL)
@@ -118,7 +118,7 @@ record FenceStatements(DSLContext sql, Fence fence) {
 
     /** Records why the claim's call is not made. A call that has already started cannot be recorded as stopped. */
     boolean stopCall(StopReason reason, String note, Duration retryAfter) {
-        int rows = sql.update(REFUND_ATTEMPTS)
+        int rows = tx.update(REFUND_ATTEMPTS)
                 .set(REFUND_ATTEMPTS.STOP_REASON, reason)
                 .set(REFUND_ATTEMPTS.DETAIL, Truncate.text(note, OutcomeColumns.MAX_DETAIL_LENGTH))
                 .set(REFUND_ATTEMPTS.RETRY_AFTER_MS, retryAfter.toMillis())
@@ -131,7 +131,7 @@ record FenceStatements(DSLContext sql, Fence fence) {
     /** Updates the refund without ending the claim, for example to store the request that is about to be sent. */
     boolean updateDuringClaim(RefundJobsRecord changes) {
         int rows =
-                sql.update(REFUND_JOBS).set(changes).where(refundIsUnderFence()).execute();
+                tx.update(REFUND_JOBS).set(changes).where(refundIsUnderFence()).execute();
         return rows == 1;
     }
 
@@ -140,7 +140,7 @@ record FenceStatements(DSLContext sql, Fence fence) {
      * got past {@link #lock}.
      */
     boolean endClaim(RefundState next, RefundJobsRecord changes) {
-        int rows = sql.update(REFUND_JOBS)
+        int rows = tx.update(REFUND_JOBS)
                 .set(changes)
                 .set(REFUND_JOBS.STATE, next)
                 .setNull(REFUND_JOBS.CLAIM_ID)
@@ -152,7 +152,7 @@ record FenceStatements(DSLContext sql, Fence fence) {
 
     /** Records how the claim ended, after {@link #endClaim} or {@link #takeOver}. */
     boolean closeAttempt(TransitionCause cause, Instant now) {
-        int rows = sql.update(REFUND_ATTEMPTS)
+        int rows = tx.update(REFUND_ATTEMPTS)
                 .set(REFUND_ATTEMPTS.ENDED_AT, now)
                 .set(REFUND_ATTEMPTS.ENDED_AS, cause)
                 .where(attemptIsOpen())

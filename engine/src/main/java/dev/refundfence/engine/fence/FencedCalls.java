@@ -1,4 +1,5 @@
 package dev.refundfence.engine.fence;
+import dev.refundfence.engine.types.ProviderDirectory;
 
 import static dev.refundfence.engine.schema.Tables.PAYMENTS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
@@ -53,24 +54,19 @@ public final class FencedCalls {
     private static final Logger LOG = LoggerFactory.getLogger(FencedCalls.class);
 
     private final Transactions transactions;
-    private final Function<String, @Nullable ProviderContract> contracts;
-    private final Function<String, @Nullable String> accountByProvider;
+    private final ProviderDirectory providers;
+    
     private final Duration maxClaimToCallDelay;
 
-    /**
-     * The functions {@code contracts} and {@code accountByProvider} take a provider's name, and return null if this process is not
-     * configured for that provider.
-     *
-     * @param maxClaimToCallDelay how long after its claim a call may still start
-     */
+    /** {@code maxClaimToCallDelay}: how long after its claim a call may still start. */
     public FencedCalls(
             Transactions transactions,
-            Function<String, @Nullable ProviderContract> contracts,
-            Function<String, @Nullable String> accountByProvider,
+            ProviderDirectory providers,
+            
             Duration maxClaimToCallDelay) {
         this.transactions = transactions;
-        this.contracts = contracts;
-        this.accountByProvider = accountByProvider;
+        this.providers = providers;
+        
         this.maxClaimToCallDelay = maxClaimToCallDelay;
     }
 
@@ -82,8 +78,8 @@ public final class FencedCalls {
      * or if the claim has ended. Takes no lock.
      */
     public @Nullable PreparedRead prepareRead(Fence fence) {
-        return transactions.read(sql -> {
-            Record row = sql.select(REFUND_JOBS.fields())
+        return transactions.read(tx -> {
+            Record row = tx.select(REFUND_JOBS.fields())
                     .select(PAYMENTS.fields())
                     .from(REFUND_JOBS)
                     .join(PAYMENTS)
@@ -101,7 +97,7 @@ public final class FencedCalls {
                 return null;
             }
             PaymentsRecord payment = row.into(PAYMENTS);
-            return new PreparedRead(SendFactsReader.paymentQuery(sql, refund, payment), payment.getReadVersion());
+            return new PreparedRead(SendFactsReader.paymentQuery(tx, refund, payment), payment.getReadVersion());
         });
     }
 
@@ -122,8 +118,8 @@ public final class FencedCalls {
             PaymentRead read,
             long readVersion,
             Function<SendRequest, @Nullable String> request) {
-        BeginCallResult beginResult = transactions.run(sql -> {
-            ClaimedRefund claimed = ClaimedRefund.lock(sql, fence);
+        BeginCallResult beginResult = transactions.run(tx -> {
+            ClaimedRefund claimed = ClaimedRefund.lock(tx, fence);
             if (claimed == null) {
                 return superseded();
             }
@@ -186,8 +182,8 @@ public final class FencedCalls {
 
     /** Null unless this process is configured for the refund's provider and account. */
     private @Nullable ProviderContract contractIfAccountConfigured(RefundJobsRecord row) {
-        return row.getProviderAccount().equals(accountByProvider.apply(row.getProvider()))
-                ? contracts.apply(row.getProvider())
+        return row.getProviderAccount().equals(providers.account(row.getProvider()))
+                ? providers.contract(row.getProvider())
                 : null;
     }
 
@@ -208,10 +204,10 @@ public final class FencedCalls {
     public StoreOutcome store(CallResult result) {
         try {
             if (CallResults.isPlainSuccess(result)
-                    && transactions.run(sql -> CallResults.storeSuccessIfStillClaimed(sql, result))) {
+                    && transactions.run(tx -> CallResults.storeSuccessIfStillClaimed(tx, result))) {
                 return StoreOutcome.IN_TIME;
             }
-            return transactions.write(sql -> new CallResults(contracts).store(sql, result));
+            return transactions.write(tx -> new CallResults(providers).store(tx, result));
         } catch (DuplicateKeyException duplicate) {
             return StoreOutcome.DUPLICATE;
         }
@@ -225,9 +221,9 @@ public final class FencedCalls {
         if (result.response() == null) {
             return;
         }
-        String account = Objects.requireNonNull(accountByProvider.apply(send.provider()));
+        String account = Objects.requireNonNull(providers.account(send.provider()));
         try {
-            transactions.write(sql -> CallResults.storeResponseOfLostRefund(sql, account, send, result));
+            transactions.write(tx -> CallResults.storeResponseOfLostRefund(tx, account, send, result));
         } catch (DuplicateKeyException duplicate) {
             LOG.debug("the call result of {} was already stored", result.key());
         }

@@ -1,4 +1,6 @@
 package dev.refundfence.engine.fence;
+import dev.refundfence.engine.db.Tx;
+import dev.refundfence.engine.types.ProviderDirectory;
 
 import static dev.refundfence.engine.schema.Tables.REFUND_ATTEMPTS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
@@ -32,7 +34,6 @@ import java.time.temporal.ChronoUnit;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.Function;
-import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,17 +49,16 @@ public final class FencedWrites {
 
     private final Transactions transactions;
     private final String worker;
-    private final Function<String, @Nullable ProviderContract> contracts;
+    private final ProviderDirectory providers;
 
     /**
-     * {@code worker} is recorded as the actor of transitions. {@code contracts} returns null for a provider that is not
-     * configured.
+     * {@code worker} is recorded as the actor of transitions. 
      */
     public FencedWrites(
-            Transactions transactions, String worker, Function<String, @Nullable ProviderContract> contracts) {
+            Transactions transactions, String worker, ProviderDirectory providers) {
         this.transactions = transactions;
         this.worker = worker;
-        this.contracts = contracts;
+        this.providers = providers;
     }
 
     /**
@@ -70,10 +70,10 @@ public final class FencedWrites {
     }
 
     /** Lets tests force a decision. */
-    WriteResult write(Fence fence, Verdict expected, Policy policy) {
+    WriteResult write(Fence fence, Verdict expected, Decider decider) {
         WriteResult writeResult;
         try {
-            writeResult = transactions.run(sql -> write(sql, fence, expected, policy));
+            writeResult = transactions.run(tx -> write(tx, fence, expected, decider));
         } catch (DuplicateKeyException | RefundPayouts.OutflowOfAnotherRefundException taken) {
             if (taken instanceof DuplicateKeyException key && !key.violatesKey("uk_refund_jobs_provider_refund_id")) {
                 throw taken;
@@ -81,25 +81,25 @@ public final class FencedWrites {
             Decision review = new Decision.ManualReview(
                     ReviewReason.OUTCOME_UNKNOWN,
                     Decision.Explanation.because("the provider refund ID already belongs to another refund"));
-            writeResult = transactions.run(sql -> write(sql, fence, expected, (refund, contract) -> review));
+            writeResult = transactions.run(tx -> write(tx, fence, expected, (refund, contract) -> review));
         }
         transactions.report(new MetricEvent.ResultWriteRequested(writeResult));
         return writeResult;
     }
 
-    private TransactionResult<WriteResult> write(DSLContext sql, Fence fence, Verdict expected, Policy policy) {
-        ClaimedRefund claimed = ClaimedRefund.lock(sql, fence);
+    private TransactionResult<WriteResult> write(Tx tx, Fence fence, Verdict expected, Decider decider) {
+        ClaimedRefund claimed = ClaimedRefund.lock(tx, fence);
         if (claimed == null) {
-            return TransactionResult.rollBack(resultForEndedClaim(sql, fence, expected));
+            return TransactionResult.rollBack(resultForEndedClaim(tx, fence, expected));
         }
         LockedRefund refund = claimed.refund;
         ProviderContract contract = contract(refund);
         refund.row.setNotBefore(earliestLookupAt(refund, contract));
-        Decision decision = policy.decide(refund, contract);
+        Decision decision = decider.decide(refund, contract);
 
         Instant leaseUntil = refund.row.getLeaseUntil();
         if (!apply(claimed, decision, contract)) {
-            return TransactionResult.rollBack(resultForEndedClaim(sql, fence, expected));
+            return TransactionResult.rollBack(resultForEndedClaim(tx, fence, expected));
         }
         // Compare only after writing, because only the write can discover that the provider refund ID belongs to
         // another refund, which turns the decision into a review. If we compared first, the step "manualReview" would
@@ -115,21 +115,21 @@ public final class FencedWrites {
 
     /** Returns the kind of decision that {@link #write} would make now. Changes nothing. */
     public Verdict preview(Fence fence) {
-        return transactions.read(sql -> {
-            ClaimedRefund claimed = ClaimedRefund.lock(sql, fence);
+        return transactions.read(tx -> {
+            ClaimedRefund claimed = ClaimedRefund.lock(tx, fence);
             return claimed == null
                     ? Verdict.RESCHEDULE
                     : decide(claimed.refund, contract(claimed.refund)).verdict();
         });
     }
 
-    interface Policy {
+    interface Decider {
         Decision decide(LockedRefund refund, ProviderContract contract);
     }
 
     private ProviderContract contract(LockedRefund refund) {
         String provider = refund.row.getProvider();
-        ProviderContract contract = contracts.apply(provider);
+        ProviderContract contract = providers.contract(provider);
         if (contract == null) {
             throw new IllegalStateException(
                     "provider " + provider + " is not configured here: set refunds.providers." + provider);
@@ -269,8 +269,8 @@ public final class FencedWrites {
     }
 
     /** The result for a claim that has already ended, either because its write was applied earlier or because another worker took over. */
-    private static WriteResult resultForEndedClaim(DSLContext sql, Fence fence, Verdict expected) {
-        TransitionCause endedAs = sql.select(REFUND_ATTEMPTS.ENDED_AS)
+    private static WriteResult resultForEndedClaim(Tx tx, Fence fence, Verdict expected) {
+        TransitionCause endedAs = tx.select(REFUND_ATTEMPTS.ENDED_AS)
                 .from(REFUND_ATTEMPTS)
                 .where(REFUND_ATTEMPTS.JOB_ID.eq(fence.jobId()))
                 .and(REFUND_ATTEMPTS.ATTEMPT.eq(fence.attempt().number()))
@@ -291,7 +291,7 @@ public final class FencedWrites {
         }
         return new WriteResult(
                 WriteResult.Status.ALREADY_APPLIED,
-                LockedRefund.lock(sql, fence.jobId()).status(),
+                LockedRefund.lock(tx, fence.jobId()).status(),
                 endedAs.word(),
                 null);
     }

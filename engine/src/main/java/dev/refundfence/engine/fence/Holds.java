@@ -1,4 +1,5 @@
 package dev.refundfence.engine.fence;
+import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.REVIEW_RESOLUTIONS;
 
@@ -21,7 +22,6 @@ import dev.refundfence.refund.RefundState;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.function.Predicate;
-import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,15 +37,15 @@ public final class Holds {
      * request, or be given later.
      */
     public static boolean lacksApproval(LockedRefund refund) {
-        return lacksApproval(refund.sql, refund.row, refund.payment.row());
+        return lacksApproval(refund.tx, refund.row, refund.payment.row());
     }
 
     /** Like {@link #lacksApproval(LockedRefund)}, but the refund need not be locked. */
-    public static boolean lacksApproval(DSLContext sql, RefundJobsRecord row, PaymentsRecord payment) {
+    public static boolean lacksApproval(Tx tx, RefundJobsRecord row, PaymentsRecord payment) {
         return lacksApproval(
                 row,
                 payment,
-                digest -> sql.fetchExists(
+                digest -> tx.fetchExists(
                         REVIEW_RESOLUTIONS,
                         REVIEW_RESOLUTIONS.JOB_ID.eq(row.getId()),
                         REVIEW_RESOLUTIONS.REQUEST_HASH.eq(digest),
@@ -87,14 +87,14 @@ public final class Holds {
         String providerPaymentId = payment.row().getProviderPaymentId();
         String seller = payment.row().getSeller();
         String digest = approvalDigest(refund, payment.row());
-        if (payment.sql.fetchExists(
+        if (payment.tx.fetchExists(
                 REVIEW_RESOLUTIONS,
                 REVIEW_RESOLUTIONS.JOB_ID.eq(refund.getId()),
                 REVIEW_RESOLUTIONS.REQUEST_HASH.eq(digest),
                 REVIEW_RESOLUTIONS.STATUS.eq(ProposalStatus.REQUESTED))) {
             return;
         }
-        ReviewResolutionsRecord row = payment.sql.newRecord(REVIEW_RESOLUTIONS);
+        ReviewResolutionsRecord row = payment.tx.newRecord(REVIEW_RESOLUTIONS);
         row.setCaller(refund.getCaller());
         row.setPaymentId(refund.getPaymentId());
         row.setJobId(refund.getId());

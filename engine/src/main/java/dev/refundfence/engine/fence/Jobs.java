@@ -1,4 +1,5 @@
 package dev.refundfence.engine.fence;
+import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
@@ -23,7 +24,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jooq.Condition;
-import org.jooq.DSLContext;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
@@ -58,19 +58,19 @@ public final class Jobs {
                 .orElse(DSL.falseCondition());
     }
 
-    public static @Nullable RefundJobsRecord find(DSLContext sql, RefundKey key) {
-        return sql.fetchOne(REFUND_JOBS, hasKey(key));
+    public static @Nullable RefundJobsRecord find(Tx tx, RefundKey key) {
+        return tx.fetchOne(REFUND_JOBS, hasKey(key));
     }
 
-    public static Map<String, RefundJobsRecord> findAll(DSLContext sql, String caller, List<String> keys) {
-        return sql.selectFrom(REFUND_JOBS.forceIndex("uk_refund_jobs_caller_operation_key"))
+    public static Map<String, RefundJobsRecord> findAll(Tx tx, String caller, List<String> keys) {
+        return tx.selectFrom(REFUND_JOBS.forceIndex("uk_refund_jobs_caller_operation_key"))
                 .where(REFUND_JOBS.CALLER.eq(caller), REFUND_JOBS.OPERATION_KEY.in(keys))
                 .fetchMap(REFUND_JOBS.OPERATION_KEY);
     }
 
     /** Removes a returned or unpaid refund from the operators' inbox. Returns whether it was in the inbox. */
-    public static boolean markHandled(DSLContext sql, long id) {
-        return sql.update(REFUND_JOBS)
+    public static boolean markHandled(Tx tx, long id) {
+        return tx.update(REFUND_JOBS)
                         .setNull(REFUND_JOBS.WAITS_FOR)
                         .where(REFUND_JOBS.ID.eq(id), REFUND_JOBS.WAITS_FOR.in(WaitsFor.followUps()))
                         .execute()

@@ -1,4 +1,5 @@
 package dev.refundfence.engine.fence;
+import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.OBSERVATION_MATCHES;
 import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
@@ -36,7 +37,6 @@ import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jooq.Condition;
-import org.jooq.DSLContext;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
@@ -48,7 +48,7 @@ import org.jspecify.annotations.Nullable;
  * everybody else uses {@link UnclaimedRefund}. Not thread-safe.
  */
 public final class LockedRefund {
-    public final DSLContext sql;
+    public final Tx tx;
     public final LockedPayment payment;
 
     /** The refund's row, with the changes that {@link #save} will write. */
@@ -60,22 +60,22 @@ public final class LockedRefund {
     private LockedRefund(LockedPayment payment, RefundJobsRecord row) {
         // Detach the record, so that neither it nor a copy can bypass the fence by storing itself.
         row.detach();
-        this.sql = payment.sql;
+        this.tx = payment.tx;
         this.payment = payment;
         this.row = row;
-        this.history = RefundHistoryReader.read(sql, row);
+        this.history = RefundHistoryReader.read(tx, row);
     }
 
     /** Locks the refund with this key. Returns null if there is none. */
-    public static @Nullable LockedRefund lock(DSLContext sql, RefundKey key) {
-        return lock(sql, Jobs.hasKey(key));
+    public static @Nullable LockedRefund lock(Tx tx, RefundKey key) {
+        return lock(tx, Jobs.hasKey(key));
     }
 
     /** Locks the refund that has this idempotency key at the provider. Returns null if there is none. */
     public static @Nullable LockedRefund lockByProviderKey(
-            DSLContext sql, String provider, String account, String providerKey) {
+            Tx tx, String provider, String account, String providerKey) {
         return lock(
-                sql,
+                tx,
                 DSL.and(
                         REFUND_JOBS.PROVIDER.eq(provider),
                         REFUND_JOBS.PROVIDER_ACCOUNT.eq(account),
@@ -83,15 +83,15 @@ public final class LockedRefund {
     }
 
     /** Locks the refund with this ID. The ID must have been read from this database, so that the row exists. */
-    public static LockedRefund lock(DSLContext sql, long jobId) {
-        return Objects.requireNonNull(lock(sql, REFUND_JOBS.ID.eq(jobId)), "refunds are never deleted");
+    public static LockedRefund lock(Tx tx, long jobId) {
+        return Objects.requireNonNull(lock(tx, REFUND_JOBS.ID.eq(jobId)), "refunds are never deleted");
     }
 
-    private static @Nullable LockedRefund lock(DSLContext sql, Condition which) {
+    private static @Nullable LockedRefund lock(Tx tx, Condition which) {
         return lock(
-                sql,
+                tx,
                 which,
-                id -> sql.selectFrom(REFUND_JOBS)
+                id -> tx.selectFrom(REFUND_JOBS)
                         .where(REFUND_JOBS.ID.eq(id))
                         .forUpdate()
                         .fetchOne());
@@ -102,8 +102,8 @@ public final class LockedRefund {
      * {@code lockRow}.
      */
     static @Nullable LockedRefund lock(
-            DSLContext sql, Condition which, Function<Long, @Nullable RefundJobsRecord> lockRow) {
-        var found = sql.select(REFUND_JOBS.ID, REFUND_JOBS.CALLER, REFUND_JOBS.PAYMENT_ID)
+            Tx tx, Condition which, Function<Long, @Nullable RefundJobsRecord> lockRow) {
+        var found = tx.select(REFUND_JOBS.ID, REFUND_JOBS.CALLER, REFUND_JOBS.PAYMENT_ID)
                 .from(REFUND_JOBS)
                 .where(which)
                 .fetchOne();
@@ -111,7 +111,7 @@ public final class LockedRefund {
             return null;
         }
         LockedPayment payment =
-                LockedPayment.lockExisting(sql, found.get(REFUND_JOBS.CALLER), found.get(REFUND_JOBS.PAYMENT_ID));
+                LockedPayment.lockExisting(tx, found.get(REFUND_JOBS.CALLER), found.get(REFUND_JOBS.PAYMENT_ID));
         RefundJobsRecord row = lockRow.apply(found.get(REFUND_JOBS.ID));
         PausePoint.ROW_LOCKED.reach();
         return row == null ? null : new LockedRefund(payment, row);
@@ -134,14 +134,14 @@ public final class LockedRefund {
             ObservationLog.RefundReference about,
             ProviderOutcome outcome,
             Response response) {
-        long id = ObservationLog.append(sql, origin, dedupKey, about, outcome, response);
+        long id = ObservationLog.append(tx, origin, dedupKey, about, outcome, response);
         reloadEvidence();
         return id;
     }
 
     /** Matches a report that was stored without a refund to this refund. Fails with a duplicate key error if it is already matched. */
     public Observation matchObservation(long id) {
-        sql.insertInto(OBSERVATION_MATCHES)
+        tx.insertInto(OBSERVATION_MATCHES)
                 .set(OBSERVATION_MATCHES.OBSERVATION_ID, id)
                 .set(OBSERVATION_MATCHES.JOB_ID, row.getId())
                 .set(OBSERVATION_MATCHES.AT, DatabaseClock.NOW)
@@ -152,7 +152,7 @@ public final class LockedRefund {
 
     /** Flags a new observation for the worker that next writes a result. */
     void markUnread(Observation observation) {
-        sql.insertInto(UNREAD_EVIDENCE)
+        tx.insertInto(UNREAD_EVIDENCE)
                 .set(UNREAD_EVIDENCE.JOB_ID, row.getId())
                 .set(UNREAD_EVIDENCE.OBSERVATION_ID, observation.id())
                 .set(UNREAD_EVIDENCE.SINCE, now())
@@ -164,7 +164,7 @@ public final class LockedRefund {
 
     void markAllEvidenceRead() {
         if (!history.unread().isEmpty()) {
-            sql.deleteFrom(UNREAD_EVIDENCE)
+            tx.deleteFrom(UNREAD_EVIDENCE)
                     .where(UNREAD_EVIDENCE.JOB_ID.eq(row.getId()))
                     .execute();
             history = history.withUnread(Map.of());
@@ -172,12 +172,12 @@ public final class LockedRefund {
     }
 
     private void reloadEvidence() {
-        history = history.with(history.claims(), RefundHistoryReader.evidence(sql, row));
+        history = history.with(history.claims(), RefundHistoryReader.evidence(tx, row));
     }
 
     /** Call this after writing to {@code refund_attempts}, if the transaction will still make a decision from the history. */
     void reloadClaims() {
-        history = history.with(RefundHistoryReader.claims(sql, row), history.evidence());
+        history = history.with(RefundHistoryReader.claims(tx, row), history.evidence());
     }
 
     /** The facts that the rules decide on, including this transaction's changes to the row. */
@@ -192,7 +192,7 @@ public final class LockedRefund {
 
     /** Reads the outflows that are attributed to this refund, including failed ones. */
     List<Outflow> outflows() {
-        return sql.selectFrom(OUTFLOWS.forceIndex("ix_outflows_payment"))
+        return tx.selectFrom(OUTFLOWS.forceIndex("ix_outflows_payment"))
                 .where(isOwnOutflow())
                 .fetch(Outflows::toOutflow);
     }
@@ -228,7 +228,7 @@ public final class LockedRefund {
 
     /** Whether an operator has proposed a decision about the refund that nobody has approved, rejected or replaced. */
     boolean hasWaitingProposal() {
-        return sql.fetchExists(
+        return tx.fetchExists(
                 REVIEW_RESOLUTIONS,
                 REVIEW_RESOLUTIONS.JOB_ID.eq(row.getId()),
                 REVIEW_RESOLUTIONS.STATUS.eq(ProposalStatus.WAITING));
@@ -246,7 +246,7 @@ public final class LockedRefund {
     }
 
     boolean hasOutflows() {
-        return sql.fetchExists(OUTFLOWS.forceIndex("ix_outflows_payment"), isOwnOutflow());
+        return tx.fetchExists(OUTFLOWS.forceIndex("ix_outflows_payment"), isOwnOutflow());
     }
 
     private Condition isOwnOutflow() {
@@ -314,7 +314,7 @@ public final class LockedRefund {
             throw new IllegalStateException(
                     "only a transition may change the state or the claim of refund " + Jobs.key(row));
         }
-        int rows = sql.update(REFUND_JOBS).set(changes).where(isAsLoaded()).execute();
+        int rows = tx.update(REFUND_JOBS).set(changes).where(isAsLoaded()).execute();
         return rows == 1;
     }
 

@@ -1,4 +1,5 @@
 package dev.refundfence.engine.fence;
+import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.PAYMENTS;
 import static dev.refundfence.engine.schema.Tables.PROVIDER_CONTROLS;
@@ -16,7 +17,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jooq.Condition;
-import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jooq.Record1;
 import org.jooq.Select;
@@ -102,23 +102,23 @@ public final class LowBalances {
      * top-up.
      */
     public List<LowBalance> list() {
-        return transactions.read(sql -> sumByBalance(
-                sql,
+        return transactions.read(tx -> sumByBalance(
+                tx,
                 WaitingRefunds.longestWaitingIds(
-                        sql, LowBalances::waitsForTopUp, DSL.noCondition(), Integer.MAX_VALUE)));
+                        tx, LowBalances::waitsForTopUp, DSL.noCondition(), Integer.MAX_VALUE)));
     }
 
     /**
      * A cheaper {@link #list} for metrics, which counts at most {@link WaitingRefunds#MAX_PER_GROUP} refunds per provider and kind of wait.
      */
-    public static List<LowBalance> listCapped(DSLContext sql) {
-        return sumByBalance(sql, WaitingRefunds.longestWaitingIds(sql, LowBalances::waitsForTopUp));
+    public static List<LowBalance> listCapped(Tx tx) {
+        return sumByBalance(tx, WaitingRefunds.longestWaitingIds(tx, LowBalances::waitsForTopUp));
     }
 
-    private static List<LowBalance> sumByBalance(DSLContext sql, Select<Record1<Long>> refunds) {
+    private static List<LowBalance> sumByBalance(Tx tx, Select<Record1<Long>> refunds) {
         Field<Boolean> ofSeller =
                 DSL.field(REFUND_JOBS.WAITS_FOR.in(SELLER_WAITS)).as("of_seller");
-        return sql.select(
+        return tx.select(
                         REFUND_JOBS.PROVIDER,
                         REFUND_JOBS.CURRENCY,
                         DSL.count(),
@@ -152,15 +152,15 @@ public final class LowBalances {
      * per provider and kind of wait.
      */
     public List<Long> releaseToppedUp(int limit) {
-        return transactions.read(sql -> waitingRefundScan.next(sql, RELEASING_OPERATOR.isNotNull(), limit)).stream()
-                .filter(id -> transactions.write(sql -> release(LockedRefund.lock(sql, id))))
+        return transactions.read(tx -> waitingRefundScan.next(tx, RELEASING_OPERATOR.isNotNull(), limit)).stream()
+                .filter(id -> transactions.write(tx -> release(LockedRefund.lock(tx, id))))
                 .toList();
     }
 
     private static boolean release(LockedRefund refund) {
         RefundJobsRecord row = refund.row;
         // Check again under the lock, because another instance or an operator may have released the refund meanwhile.
-        String operator = refund.sql
+        String operator = refund.tx
                 .select(RELEASING_OPERATOR)
                 .from(REFUND_JOBS)
                 .where(REFUND_JOBS.ID.eq(row.getId()))

@@ -1,4 +1,5 @@
 package dev.refundfence.engine.fence;
+import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.METADATA_INDEX;
 
@@ -8,7 +9,6 @@ import dev.refundfence.engine.schema.tables.records.MetadataIndexRecord;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import java.util.Collection;
 import java.util.Locale;
-import org.jooq.DSLContext;
 
 /**
  * Lets operators find a refund by a metadata value. For example, {@code email=Jane@example.com} is stored as a hash, and a search for
@@ -29,9 +29,9 @@ public final class MetadataIndex {
     }
 
     /** Indexes the refund's metadata. Runs no statement if the refund has none. */
-    static void add(DSLContext sql, RefundJobsRecord refund) {
+    static void add(Tx tx, RefundJobsRecord refund) {
         Inserts.all(
-                sql,
+                tx,
                 Jobs.metadata(refund.getOperationKey(), refund.getMetadata()).entrySet().stream()
                         .map(entry -> hash(entry.getKey(), entry.getValue()))
                         .distinct()
@@ -40,8 +40,8 @@ public final class MetadataIndex {
     }
 
     /** Erases the hashes together with the metadata, because a hash would let somebody confirm a guessed value. */
-    public static void erase(DSLContext sql, Collection<Long> refundIds) {
-        sql.deleteFrom(METADATA_INDEX)
+    public static void erase(Tx tx, Collection<Long> refundIds) {
+        tx.deleteFrom(METADATA_INDEX)
                 .where(METADATA_INDEX.JOB_ID.in(refundIds))
                 .execute();
     }

@@ -34,12 +34,12 @@ public final class OpenRefunds {
      * due.
      */
     public @Nullable RefundStatus statusIfIdle(RefundKey key) {
-        return transactions.read(sql -> {
-            RefundJobsRecord row = Jobs.find(sql, key);
+        return transactions.read(tx -> {
+            RefundJobsRecord row = Jobs.find(tx, key);
             if (row == null || row.getState() == RefundState.RUNNING || row.getLane() == Lane.ADMITTED) {
                 return null;
             }
-            Instant now = DatabaseClock.read(sql);
+            Instant now = DatabaseClock.read(tx);
             Instant due = Jobs.dueAt(row);
             if (row.getUpdatedAt().plus(IDLE_AFTER).isAfter(now)
                     || (due != null && Duration.between(due, now).abs().compareTo(IDLE_AFTER) < 0)) {
@@ -48,7 +48,7 @@ public final class OpenRefunds {
             RefundStatus status = Jobs.status(row, now);
             return Duration.ZERO.equals(status.dueIn())
                     ? Objects.requireNonNullElse(
-                            Claims.findPause(RefundHistory.read(sql, row), status),
+                            Claims.findPause(RefundHistory.read(tx, row), status),
                             status.waitingFor(RefundStatus.QUEUE, status.reason()))
                     : status;
         });
@@ -56,7 +56,7 @@ public final class OpenRefunds {
 
     /** Returns the refund's request without its reason and metadata; empty if the refund is finished or unknown. Takes no lock. */
     public Optional<ValidRefundRequest> findOpen(RefundKey key) {
-        return transactions.read(sql -> Optional.ofNullable(Jobs.find(sql, key))
+        return transactions.read(tx -> Optional.ofNullable(Jobs.find(tx, key))
                 .filter(row -> !row.getState().isClosed())
                 .map(Jobs::workflowRequest));
     }

@@ -50,7 +50,7 @@ final class OutcomeReader {
             return Set.of();
         }
         // Search by refund ID and not by payment, because correcting a payment's ID detaches its outflows.
-        return refund.sql
+        return refund.tx
                 .select(OUTFLOWS.REFERENCE)
                 .from(OUTFLOWS)
                 .where(Outflows.ofAccount(

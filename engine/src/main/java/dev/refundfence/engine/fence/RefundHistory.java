@@ -1,4 +1,5 @@
 package dev.refundfence.engine.fence;
+import dev.refundfence.engine.db.Tx;
 
 import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.books.PaymentTables;
@@ -24,7 +25,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -63,15 +63,15 @@ public record RefundHistory(RefundJobsRecord row, Instant now, Pauses pauses, Li
      * Reads the refund's history. If the payment is not locked, use the result only for display. Even with the payment locked, the response
      * to a call in flight can be stored during the read, unless the refund is locked too.
      */
-    public static RefundHistory read(DSLContext sql, RefundJobsRecord job) {
-        return RefundHistoryReader.read(sql, job);
+    public static RefundHistory read(Tx tx, RefundJobsRecord job) {
+        return RefundHistoryReader.read(tx, job);
     }
 
     /**
      * Like {@link #read}, for displaying several refunds of one caller. Keeps their order. More refunds do not need more SQL statements.
      */
-    public static List<RefundHistory> readAll(DSLContext sql, List<RefundJobsRecord> jobs) {
-        return RefundHistoryReader.readAll(sql, jobs);
+    public static List<RefundHistory> readAll(Tx tx, List<RefundJobsRecord> jobs) {
+        return RefundHistoryReader.readAll(tx, jobs);
     }
 
     RefundHistory with(List<Claim> newClaims, Evidence newEvidence) {

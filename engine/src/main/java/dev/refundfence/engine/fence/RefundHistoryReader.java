@@ -1,4 +1,5 @@
 package dev.refundfence.engine.fence;
+import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.PROVIDER_CONTROLS;
 import static dev.refundfence.engine.schema.Tables.PROVIDER_OBSERVATIONS;
@@ -28,7 +29,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jooq.Record;
 import org.jooq.Table;
@@ -52,27 +52,27 @@ final class RefundHistoryReader {
 
     private RefundHistoryReader() {}
 
-    static RefundHistory read(DSLContext sql, RefundJobsRecord job) {
-        Record controls = controls(sql, job);
+    static RefundHistory read(Tx tx, RefundJobsRecord job) {
+        Record controls = controls(tx, job);
         return new RefundHistory(
-                job, controls.get(DatabaseClock.NOW), pauses(job, controls), claims(sql, job), evidence(sql, job));
+                job, controls.get(DatabaseClock.NOW), pauses(job, controls), claims(tx, job), evidence(tx, job));
     }
 
-    static List<RefundHistory> readAll(DSLContext sql, List<RefundJobsRecord> jobs) {
+    static List<RefundHistory> readAll(Tx tx, List<RefundJobsRecord> jobs) {
         if (jobs.isEmpty()) {
             return List.of();
         }
         List<Long> ids = jobs.stream().map(RefundJobsRecord::getId).toList();
 
-        Map<Long, List<RefundHistory.Claim>> claims = sql.selectFrom(REFUND_ATTEMPTS)
+        Map<Long, List<RefundHistory.Claim>> claims = tx.selectFrom(REFUND_ATTEMPTS)
                 .where(REFUND_ATTEMPTS.JOB_ID.in(ids))
                 .orderBy(REFUND_ATTEMPTS.JOB_ID, REFUND_ATTEMPTS.ATTEMPT)
                 .fetchGroups(REFUND_ATTEMPTS.JOB_ID, RefundHistoryReader::toClaim);
-        Map<Long, List<Record>> observations = observationsByRefund(sql, ids);
+        Map<Long, List<Record>> observations = observationsByRefund(tx, ids);
         Map<String, Record> controlsByProvider = new HashMap<>();
         List<RefundHistory> histories = new ArrayList<>();
         for (RefundJobsRecord job : jobs) {
-            Record controls = controlsByProvider.computeIfAbsent(job.getProvider(), first -> controls(sql, job));
+            Record controls = controlsByProvider.computeIfAbsent(job.getProvider(), first -> controls(tx, job));
             histories.add(new RefundHistory(
                     job,
                     controls.get(DatabaseClock.NOW),
@@ -83,10 +83,10 @@ final class RefundHistoryReader {
         return histories;
     }
 
-    private static Map<Long, List<Record>> observationsByRefund(DSLContext sql, List<Long> refundIds) {
+    private static Map<Long, List<Record>> observationsByRefund(Tx tx, List<Long> refundIds) {
         Table<?> about = ObservationLog.idsAboutAny(refundIds).asTable("about");
         Field<Long> refundId = Objects.requireNonNull(about.field(PROVIDER_OBSERVATIONS.JOB_ID));
-        return sql.select(OBSERVATION_COLUMNS)
+        return tx.select(OBSERVATION_COLUMNS)
                 .select(UNREAD_EVIDENCE.SINCE, refundId)
                 .from(about.straightJoin(PROVIDER_OBSERVATIONS)
                         .on(PROVIDER_OBSERVATIONS.ID.eq(about.field(PROVIDER_OBSERVATIONS.ID))))
@@ -96,8 +96,8 @@ final class RefundHistoryReader {
                 .fetchGroups(refundId, row -> row);
     }
 
-    private static Record controls(DSLContext sql, RefundJobsRecord job) {
-        return sql.select(
+    private static Record controls(Tx tx, RefundJobsRecord job) {
+        return tx.select(
                         DatabaseClock.NOW,
                         PROVIDER_CONTROLS.SENDS_PAUSED,
                         PROVIDER_CONTROLS.PAUSE_REASON,
@@ -147,11 +147,11 @@ final class RefundHistoryReader {
                 && !Wait.isAboutPayment(stop);
     }
 
-    static List<RefundHistory.Claim> claims(DSLContext sql, RefundJobsRecord job) {
+    static List<RefundHistory.Claim> claims(Tx tx, RefundJobsRecord job) {
         if (job.getAttempt() == 0) {
             return List.of();
         }
-        return sql.selectFrom(REFUND_ATTEMPTS)
+        return tx.selectFrom(REFUND_ATTEMPTS)
                 .where(REFUND_ATTEMPTS.JOB_ID.eq(job.getId()))
                 .orderBy(REFUND_ATTEMPTS.ATTEMPT)
                 .fetch(RefundHistoryReader::toClaim);
@@ -173,12 +173,12 @@ final class RefundHistoryReader {
                 row.getEndedAs() == TransitionCause.REVIEW);
     }
 
-    static RefundHistory.Evidence evidence(DSLContext sql, RefundJobsRecord job) {
-        List<Long> ids = sql.fetchValues(ObservationLog.idsAbout(job.getId()));
+    static RefundHistory.Evidence evidence(Tx tx, RefundJobsRecord job) {
+        List<Long> ids = tx.fetchValues(ObservationLog.idsAbout(job.getId()));
         if (ids.isEmpty()) {
             return new RefundHistory.Evidence(List.of(), List.of(), Map.of());
         }
-        var rows = sql.select(OBSERVATION_COLUMNS)
+        var rows = tx.select(OBSERVATION_COLUMNS)
                 .select(UNREAD_EVIDENCE.SINCE)
                 .from(PROVIDER_OBSERVATIONS)
                 .leftJoin(UNREAD_EVIDENCE)

@@ -42,7 +42,7 @@ final class RefundPayouts {
                 && LockedOutflow.tryInsertSucceededRefund(refund.payment, row, origin.source(), refund.now())) {
             return true;
         }
-        LockedOutflow outflow = LockedOutflow.lockOrAdd(refund.sql, origin, OutflowKind.REFUND, providerRefundId);
+        LockedOutflow outflow = LockedOutflow.lockOrAdd(refund.tx, origin, OutflowKind.REFUND, providerRefundId);
         var paid = new ReportedRefund(providerRefundId, List.of(), Jobs.amount(row), ReportedRefund.Status.SUCCEEDED);
         // The provider has also reported this refund as pending, and that report may be newer than the success, so a
         // lookup follows.
@@ -98,7 +98,7 @@ final class RefundPayouts {
 
     private static void applyToOutflow(LockedRefund refund, ProviderOutcome outcome, Origin origin) {
         ReportedRefund reported = Objects.requireNonNull(ReportedRefund.of(outcome, Jobs.amount(refund.row)));
-        EvidenceApplier.applyReport(refund.sql, refund, reported, origin, outcome);
+        EvidenceApplier.applyReport(refund.tx, refund, reported, origin, outcome);
     }
 
     private static Origin origin(LockedRefund refund, Origin.Grade grade, boolean failureIsFinal) {

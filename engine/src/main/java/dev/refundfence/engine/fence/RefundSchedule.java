@@ -1,4 +1,5 @@
 package dev.refundfence.engine.fence;
+import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
@@ -11,7 +12,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
-import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,8 +67,8 @@ public final class RefundSchedule {
     }
 
     /** Like {@link #admitNewRefund}, for queued refunds whose rows the dispatcher has locked. */
-    public static void admit(DSLContext sql, List<Long> ids, int permitsEach, Duration timeout) {
-        sql.update(REFUND_JOBS)
+    public static void admit(Tx tx, List<Long> ids, int permitsEach, Duration timeout) {
+        tx.update(REFUND_JOBS)
                 .set(REFUND_JOBS.LANE, Lane.ADMITTED)
                 .set(REFUND_JOBS.WAKE_AT, DatabaseClock.nowPlus(timeout))
                 .set(REFUND_JOBS.PERMITS, permitsEach)
@@ -118,7 +118,7 @@ public final class RefundSchedule {
         if (Objects.equals(row.getWakeAt(), row.original(REFUND_JOBS.WAKE_AT))) {
             return false;
         }
-        int rows = refund.sql
+        int rows = refund.tx
                 .update(REFUND_JOBS)
                 .set(REFUND_JOBS.LANE, row.getLane())
                 .set(REFUND_JOBS.WAKE_AT, row.getWakeAt())

@@ -1,4 +1,5 @@
 package dev.refundfence.engine.fence;
+import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
 
@@ -9,19 +10,18 @@ import dev.refundfence.engine.types.OutflowState;
 import dev.refundfence.provider.ProviderContract;
 import java.time.Instant;
 import org.jooq.Condition;
-import org.jooq.DSLContext;
 import org.jooq.impl.DSL;
 
 /**
  * The refunds that a provider has reported without identifying their payment, and that we are still looking up. For example, a webhook may
  * carry only a refund ID. Any of these refunds may duplicate a refund or a manual payout that we are about to make.
  */
-public record RefundsWithoutPayment(DSLContext sql, Condition condition) {
+public record RefundsWithoutPayment(Tx tx, Condition condition) {
 
     /** Returns all such refunds in the merchant account that {@code job} belongs to. */
-    public static RefundsWithoutPayment ofAccount(DSLContext sql, RefundJobsRecord job) {
+    public static RefundsWithoutPayment ofAccount(Tx tx, RefundJobsRecord job) {
         return new RefundsWithoutPayment(
-                sql,
+                tx,
                 Outflows.ofAccount(job.getProvider(), job.getProviderAccount(), OutflowKind.REFUND)
                         .and(OUTFLOWS.PROVIDER_PAYMENT_ID.isNull())
                         .and(OUTFLOWS.CALLER.isNull())
@@ -30,7 +30,7 @@ public record RefundsWithoutPayment(DSLContext sql, Condition condition) {
     }
 
     boolean exist() {
-        return sql.fetchExists(OUTFLOWS.forceIndex("ix_outflows_provider_payment"), condition);
+        return tx.fetchExists(OUTFLOWS.forceIndex("ix_outflows_provider_payment"), condition);
     }
 
     /**
@@ -47,7 +47,7 @@ public record RefundsWithoutPayment(DSLContext sql, Condition condition) {
                 ? OUTFLOWS.HINTED_AT.gt(askedAt.minus(contract.lookup().visibilityDelay()))
                 : DSL.noCondition();
         return contract.lookup().findsRefundsMadeElsewhere()
-                && sql.fetchExists(
+                && tx.fetchExists(
                         OUTFLOWS.forceIndex("ix_outflows_provider_payment"),
                         condition,
                         OUTFLOWS.OVERDUE.isFalse(),

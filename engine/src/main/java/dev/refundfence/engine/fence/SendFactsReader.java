@@ -1,4 +1,5 @@
 package dev.refundfence.engine.fence;
+import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
 import static dev.refundfence.engine.schema.Tables.PAYMENTS;
@@ -30,7 +31,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Set;
 import org.jooq.Condition;
-import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
@@ -67,7 +67,7 @@ final class SendFactsReader {
         boolean mayOtherRefundBeInProgress = isSend
                 && contract != null
                 && (books.mayOtherUnpaidRefundStillBePaid(own, contract, claim.claimedAt())
-                        || RefundsWithoutPayment.ofAccount(refund.sql, row)
+                        || RefundsWithoutPayment.ofAccount(refund.tx, row)
                                 .mustWaitForTheirPaymentIds(contract, claim.claimedAt()));
         boolean isReadOutdated = read instanceof PaymentRead.Described
                 && readVersion != refund.payment.row().getReadVersion();
@@ -100,7 +100,7 @@ final class SendFactsReader {
      */
     private static Set<StopReason> overruledStopReasons(LockedRefund refund) {
         Instant correctedAt = refund.payment.row().getIdCorrectedAt();
-        return refund.sql
+        return refund.tx
                 .selectDistinct(REFUND_ATTEMPTS.STOP_REASON)
                 .from(REVIEW_RESOLUTIONS)
                 .join(REFUND_ATTEMPTS)
@@ -122,10 +122,10 @@ final class SendFactsReader {
      * payment, the total is omitted, so that all refunds are listed. Otherwise matching totals could hide that refund, if another refund of
      * the same amount has failed meanwhile.
      */
-    static PaymentQuery paymentQuery(DSLContext sql, RefundJobsRecord job, PaymentsRecord payment) {
+    static PaymentQuery paymentQuery(Tx tx, RefundJobsRecord job, PaymentsRecord payment) {
 
         Long known =
-                RefundsWithoutPayment.ofAccount(sql, job).exist() ? null : confirmedRefundedMinor(sql, job, payment);
+                RefundsWithoutPayment.ofAccount(tx, job).exist() ? null : confirmedRefundedMinor(tx, job, payment);
         SendRequest send = Jobs.sendRequest(job, payment);
         return PaymentTables.toPayment(payment)
                 .query(job.getAmountMinor(), send.providerKey(), known)
@@ -136,10 +136,10 @@ final class SendFactsReader {
      * The total of the refunds that the provider has confirmed and that no later report contradicts, in minor units. A single statement
      * reads the total, so no lock is needed.
      */
-    private static long confirmedRefundedMinor(DSLContext sql, RefundJobsRecord job, PaymentsRecord payment) {
+    private static long confirmedRefundedMinor(Tx tx, RefundJobsRecord job, PaymentsRecord payment) {
 
         if (!payment.getOnlyOrdinaryRefunds()) {
-            return sql.select(CONFIRMED_SUM)
+            return tx.select(CONFIRMED_SUM)
                     .from(OUTFLOWS.forceIndex("ix_outflows_payment"))
                     .where(Outflows.ofPayment(payment.getCaller(), payment.getPaymentId()), isConfirmedRefund(payment))
                     .fetchSingle(sum -> sum.value1().longValue());
@@ -155,7 +155,7 @@ final class SendFactsReader {
                 .on(Outflows.ofPayment(payment.getCaller(), payment.getPaymentId()), OUTFLOWS.JOB_ID.eq(REFUND_JOBS.ID))
                 .where(PaymentTables.refundsOf(payment), REFUND_JOBS.SUMMED.eq(false), REFUND_JOBS.CLOSED_AT.isNull())
                 .and(isConfirmedRefund(payment));
-        return sql.select(PAYMENTS.REFUNDED_MINOR.plus(DSL.field(ofOpenRefunds)))
+        return tx.select(PAYMENTS.REFUNDED_MINOR.plus(DSL.field(ofOpenRefunds)))
                 .from(PAYMENTS)
                 .where(PaymentTables.isPayment(payment.getCaller(), payment.getPaymentId()))
                 .fetchSingle()

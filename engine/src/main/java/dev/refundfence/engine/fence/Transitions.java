@@ -1,4 +1,5 @@
 package dev.refundfence.engine.fence;
+import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 import static dev.refundfence.engine.schema.Tables.REFUND_TRANSITIONS;
@@ -26,7 +27,6 @@ import dev.refundfence.sql.DuplicateKeyException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
-import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
@@ -60,7 +60,7 @@ public final class Transitions {
 
     /** Stores a new refund of this payment. Throws {@link DuplicateKeyException} if a refund with its key already exists. */
     public static void insert(LockedPayment payment, RefundJobsRecord row, TransitionCause cause) {
-        DSLContext sql = payment.sql;
+        Tx tx = payment.tx;
         RefundTransitions.Row transition = RefundTransitions.require(null, cause);
         if (row.getWaitsFor() == null) {
             Waits.setWaitingForProvider(row);
@@ -71,12 +71,12 @@ public final class Transitions {
         }
         row.setRejected(cause == TransitionCause.REJECTED);
         row.setEndedUnpaid(cause == TransitionCause.CANCELLED);
-        row.setId(sql.insertInto(REFUND_JOBS)
+        row.setId(tx.insertInto(REFUND_JOBS)
                 .set(row)
                 .returningResult(REFUND_JOBS.ID)
                 .fetchSingle()
                 .value1());
-        MetadataIndex.add(sql, row);
+        MetadataIndex.add(tx, row);
         String actor = Objects.requireNonNullElse(row.getRequestedBy(), "caller " + row.getCaller());
         appendHistoryAndEvent(payment, row, transition, actor, row.getFailureCode());
         if (!transition.to().isClosed()) {
@@ -177,7 +177,7 @@ public final class Transitions {
             RefundTransitions.Row transition,
             String actor,
             @Nullable String reason) {
-        DSLContext sql = payment.sql;
+        Tx tx = payment.tx;
         RefundState from = transition.from();
         var historyRow = new RefundTransitionsRecord();
         historyRow.setJobId(row.getId());
@@ -193,16 +193,16 @@ public final class Transitions {
                 && RejectionCode.of(row.getFailureCode()) == RejectionCode.EXCEEDS_REFUNDABLE) {
             historyRow.setRefundableMinor(StoredPayment.of(payment.row()).refundableMinor());
         }
-        long id = sql.insertInto(REFUND_TRANSITIONS)
+        long id = tx.insertInto(REFUND_TRANSITIONS)
                 .set(historyRow)
                 .returningResult(REFUND_TRANSITIONS.ID)
                 .fetchSingle()
                 .value1();
-        RecentCommits recentCommits = Transactions.of(sql).recentCommits();
-        Transactions.afterCommit(sql, () -> recentCommits.addTransition(id, historyRow.getAt()));
+        RecentCommits recentCommits = tx.recentCommits();
+        tx.afterCommit(() -> recentCommits.addTransition(id, historyRow.getAt()));
         if (transition.event() != null) {
             OutboxWriter.publish(
-                    sql,
+                    tx,
                     transition.event(),
                     row,
                     payment.secondId(),
@@ -210,9 +210,7 @@ public final class Transitions {
                     historyRow.getRefundableMinor());
             if (from != null && from != transition.to()) {
                 Duration sinceAccepted = Duration.between(row.getCreatedAt(), row.getUpdatedAt());
-                Transactions.reportAfterCommit(
-                        sql,
-                        new MetricEvent.StateChanged(
+                tx.reportAfterCommit(new MetricEvent.StateChanged(
                                 transition.to(), LowerCaseEnum.wordOrNull(row.getReviewReason()), sinceAccepted));
             }
         }

@@ -95,7 +95,7 @@ public record UnclaimedRefund(LockedRefund refund, String actor, String reason) 
     public void confirmNothingMoved() {
         RefundJobsRecord row = refund.row;
         if (row.getMovedMinor() != null) {
-            Outflows.clearPayoutMarkOfRefund(refund.sql, row);
+            Outflows.clearPayoutMarkOfRefund(refund.tx, row);
             row.setProviderRefundId(null);
             row.setMovedMinor(null);
             row.setMovedCurrency(null);
@@ -145,7 +145,7 @@ public record UnclaimedRefund(LockedRefund refund, String actor, String reason) 
     }
 
     private boolean updateUnlessClaimed(RefundJobsRecord changes) {
-        int rows = refund.sql
+        int rows = refund.tx
                 .update(REFUND_JOBS)
                 .set(changes)
                 .where(refund.isAsLoaded(), REFUND_JOBS.CLAIM_ID.isNull())

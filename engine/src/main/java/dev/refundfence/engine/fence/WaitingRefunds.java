@@ -1,4 +1,5 @@
 package dev.refundfence.engine.fence;
+import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
@@ -10,7 +11,6 @@ import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import org.jooq.Condition;
-import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jooq.Record1;
 import org.jooq.Records;
@@ -42,8 +42,8 @@ public final class WaitingRefunds {
     }
 
     /** Selects the IDs of the {@link #MAX_PER_GROUP} longest-waiting refunds of each chosen group. */
-    public static Select<Record1<Long>> longestWaitingIds(DSLContext sql, Predicate<Group> groupFilter) {
-        return longestWaitingIds(sql, groupFilter, DSL.noCondition(), MAX_PER_GROUP);
+    public static Select<Record1<Long>> longestWaitingIds(Tx tx, Predicate<Group> groupFilter) {
+        return longestWaitingIds(tx, groupFilter, DSL.noCondition(), MAX_PER_GROUP);
     }
 
     /**
@@ -51,9 +51,9 @@ public final class WaitingRefunds {
      * {@code id}.
      */
     public static Select<Record1<Long>> longestWaitingIds(
-            DSLContext sql, Predicate<Group> groupFilter, Condition after, int limit) {
+            Tx tx, Predicate<Group> groupFilter, Condition after, int limit) {
         Select<Record1<Long>> ids = selectIds(DSL.falseCondition());
-        for (Group group : groups(sql, groupFilter)) {
+        for (Group group : groups(tx, groupFilter)) {
             ids = ids.unionAll(DSL.select(REFUND_JOBS.ID)
                     .from(JOBS_BY_WAIT_INDEX)
                     .where(group.indexRange(), after)
@@ -76,8 +76,8 @@ public final class WaitingRefunds {
     }
 
     // Lists the groups that have refunds and pass the filter. Cheap: one index seek per group (a loose index scan).
-    private static List<Group> groups(DSLContext sql, Predicate<Group> groupFilter) {
-        return sql
+    private static List<Group> groups(Tx tx, Predicate<Group> groupFilter) {
+        return tx
                 .select(REFUND_JOBS.WAITS_FOR, REFUND_JOBS.PROVIDER)
                 .from(JOBS_BY_WAIT_INDEX)
                 .where(REFUND_JOBS.WAITS_FOR.isNotNull())
@@ -99,10 +99,10 @@ public final class WaitingRefunds {
         }
 
         /** Continues each group's scan, and returns the IDs of the refunds that match {@code wanted}, at most {@code limit} per group. */
-        List<Long> next(DSLContext sql, Condition wanted, int limit) {
-            return groups(sql, groupFilter).stream()
+        List<Long> next(Tx tx, Condition wanted, int limit) {
+            return groups(tx, groupFilter).stream()
                     .flatMap(group ->
-                            scans.computeIfAbsent(group, GroupScans::newScan).next(sql, wanted, limit).stream())
+                            scans.computeIfAbsent(group, GroupScans::newScan).next(tx, wanted, limit).stream())
                     .map(row -> row.get(REFUND_JOBS.ID))
                     .toList();
         }

@@ -1,4 +1,5 @@
 package dev.refundfence.engine.fence;
+import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.REFUND_ATTEMPTS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
@@ -38,12 +39,16 @@ import org.jooq.impl.DSL;
  * {@code exceeds_refundable}. Then the 70.00 are returned. The transaction that stores the return also ends the review, and the refund of
  * 50.00 becomes due. That does not yet allow a send: every rule in {@link SendRules} is checked again, under a new fence.
  */
-public final class WakeUps {
+public final class WakeUps implements Tx.PaymentEffects {
 
-    private WakeUps() {}
-
-    /** Runs just before the commit, after the balance is written, and changes no amounts. {@code changes} is never empty. */
-    public static void paymentChanged(LockedPayment payment, Set<PaymentChange> changes) {
+    /** Runs just before the commit, after the balance is written, and changes no amounts. */
+    @Override
+    public void reevaluateWaitingRefunds(Tx.PaymentLock lock) {
+        var payment = (LockedPayment) lock;
+        Set<PaymentChange> changes = payment.changesForOpenRefunds();
+        if (changes.isEmpty()) {
+            return;
+        }
         boolean disputed = Disputes.isDisputed(payment.row());
         // A dispute puts even a queued refund on hold. A corrected registration can too, because it invalidates
         // approvals.
@@ -53,7 +58,7 @@ public final class WakeUps {
                 .in(RefundState.READY, RefundState.MANUAL_REVIEW)
                 .and(mayHoldAny ? DSL.noCondition() : REFUND_JOBS.WAITS_FOR.ne(WaitsFor.Simple.PROVIDER));
         Condition isJustStopped = REFUND_ATTEMPTS.STOP_REASON.isNotNull().and(REFUND_ATTEMPTS.CALLED_AT.isNull());
-        var refunds = payment.sql
+        var refunds = payment.tx
                 .select(
                         REFUND_JOBS.ID,
                         REFUND_JOBS.WAITS_FOR,
@@ -94,7 +99,7 @@ public final class WakeUps {
 
             boolean mayStopBeOver = wait instanceof WaitsFor.Stopped(StopReason reason) && mayBeOver(reason, id);
             if (mayStopBeOver || mayHoldChange(wait)) {
-                LockedRefund refund = LockedRefund.lock(payment.sql, id);
+                LockedRefund refund = LockedRefund.lock(payment.tx, id);
                 if (!Holds.setOrLift(refund, books) && mayStopBeOver) {
                     makeDue(refund);
                 }
@@ -107,7 +112,7 @@ public final class WakeUps {
          */
         void replaceOutdatedStop(Fence fence, StopReason stop) {
             if (mayBeOver(stop, fence.jobId())) {
-                ClaimedRefund claimed = Objects.requireNonNull(ClaimedRefund.lock(payment.sql, fence));
+                ClaimedRefund claimed = Objects.requireNonNull(ClaimedRefund.lock(payment.tx, fence));
                 var checkAgain = new BeginCallResult.Rejected(
                         StopReason.STALLED, "the payment has changed since it was checked");
                 if (!claimed.stopCall(checkAgain, Duration.ZERO)) {
@@ -157,7 +162,7 @@ public final class WakeUps {
                 return;
             }
 
-            LockedRefund refund = LockedRefund.lock(payment.sql, id);
+            LockedRefund refund = LockedRefund.lock(payment.tx, id);
             RefundHistory history = refund.history();
             StopReason stop = history.claims().isEmpty()
                     ? null

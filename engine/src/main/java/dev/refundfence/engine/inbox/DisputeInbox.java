@@ -1,4 +1,5 @@
 package dev.refundfence.engine.inbox;
+import dev.refundfence.engine.db.Tx;
 
 import dev.refundfence.core.Caller;
 import dev.refundfence.core.Money;
@@ -25,7 +26,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Consumer;
-import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -70,8 +70,8 @@ public final class DisputeInbox {
     }
 
     private Optional<StoredPayment> changePayment(Caller caller, String paymentId, Consumer<LockedPayment> change) {
-        return transactions.write(sql -> Optional.ofNullable(
-                        LockedPayment.lock(sql, caller.value(), PaymentTables.storedId(sql, caller.value(), paymentId)))
+        return transactions.write(tx -> Optional.ofNullable(
+                        LockedPayment.lock(tx, caller.value(), PaymentTables.storedId(tx, caller.value(), paymentId)))
                 .filter(payment -> !PaymentTables.toPayment(payment.row()).isMovedAway())
                 .map(payment -> {
                     change.accept(payment);
@@ -85,35 +85,35 @@ public final class DisputeInbox {
      * of the same dispute. Returns whether a registered payment was updated, which is false for a duplicate webhook.
      */
     boolean storeEvent(String provider, String account, Dispute event) {
-        return transactions.write(sql -> {
+        return transactions.write(tx -> {
             boolean identifiesPayment = !event.providerPaymentIds().isEmpty();
             List<String> ids = identifiesPayment
                     ? event.providerPaymentIds()
-                    : DisputeReports.paymentIds(sql, provider, account, event.id());
-            LockedPayment.lock(sql, provider, account, ids);
+                    : DisputeReports.paymentIds(tx, provider, account, event.id());
+            LockedPayment.lock(tx, provider, account, ids);
             // To prevent deadlocks, a transaction waits for a payment only if that is its first lock. Saving the report
             // locks the
             // report's row, so count that as the first lock even if no payment was locked above.
-            LockedPayment.noteLockAndMayWait(sql);
+            tx.noteLockAndMayWait();
             if (!identifiesPayment) {
-                ids = DisputeReports.saveWithoutPayment(sql, provider, account, event);
+                ids = DisputeReports.saveWithoutPayment(tx, provider, account, event);
             }
             var withPayment = new Dispute(event.id(), ids, event.status(), event.amount(), event.reportedAt());
-            boolean applied = storeUnderEachPaymentId(sql, provider, account, withPayment);
+            boolean applied = storeUnderEachPaymentId(tx, provider, account, withPayment);
             for (Dispute earlier : identifiesPayment
-                    ? DisputeReports.findWithoutPayment(sql, provider, account, event)
+                    ? DisputeReports.findWithoutPayment(tx, provider, account, event)
                     : List.<Dispute>of()) {
-                applied |= storeUnderEachPaymentId(sql, provider, account, earlier);
+                applied |= storeUnderEachPaymentId(tx, provider, account, earlier);
             }
 
             return applied;
         });
     }
 
-    private static boolean storeUnderEachPaymentId(DSLContext sql, String provider, String account, Dispute event) {
+    private static boolean storeUnderEachPaymentId(Tx tx, String provider, String account, Dispute event) {
         boolean applied = false;
         for (String id : new TreeSet<>(event.providerPaymentIds())) {
-            applied |= Disputes.storeAndApplyReport(sql, new Payment.ProviderRef(provider, account, id), event, false);
+            applied |= Disputes.storeAndApplyReport(tx, new Payment.ProviderRef(provider, account, id), event, false);
         }
         return applied;
     }
@@ -123,13 +123,13 @@ public final class DisputeInbox {
      * updated.
      */
     boolean storeFromPaymentRead(String provider, String account, Dispute shown, Duration took) {
-        return transactions.write(sql -> {
-            LockedPayment.lock(sql, provider, account, shown.providerPaymentIds());
+        return transactions.write(tx -> {
+            LockedPayment.lock(tx, provider, account, shown.providerPaymentIds());
             boolean applied = false;
             for (String id : new TreeSet<>(shown.providerPaymentIds())) {
                 var at = new Payment.ProviderRef(provider, account, id);
-                applied |= !Disputes.readAgainIfOutdated(sql, at, shown, took)
-                        && Disputes.storeAndApplyReport(sql, at, shown, true);
+                applied |= !Disputes.readAgainIfOutdated(tx, at, shown, took)
+                        && Disputes.storeAndApplyReport(tx, at, shown, true);
             }
 
             return applied;
@@ -143,19 +143,19 @@ public final class DisputeInbox {
     public void storeChargeback(String provider, String account, ReportedRefund chargeback) {
         // failureIsFinal is false, because a chargeback that was reversed can be made again.
         var origin = new Origin(provider, account, ReportSource.SETTLEMENT, Origin.Grade.HINT, false);
-        transactions.write(sql -> {
-            LockedPayment.lock(sql, provider, account, chargeback.providerPaymentIds());
+        transactions.write(tx -> {
+            LockedPayment.lock(tx, provider, account, chargeback.providerPaymentIds());
             LockedOutflow outflow =
-                    LockedOutflow.lockOrAdd(sql, origin, OutflowKind.DISPUTE, chargeback.providerRefundId());
+                    LockedOutflow.lockOrAdd(tx, origin, OutflowKind.DISPUTE, chargeback.providerRefundId());
             boolean isReversal = chargeback.status() == ReportedRefund.Status.FAILED;
             // Operators have dismissed an earlier chargeback of this dispute. A dismissed line is filtered out before
             // it gets here, so this line is a further chargeback, which lowers the balance again.
             if (outflow.row().getOverruled() && !outflow.outflow().lowersBalance() && !isReversal) {
                 outflow.setStatus(OutflowStatus.NONE);
             }
-            Disputes.applySettlementLine(sql, outflow, origin, chargeback);
+            Disputes.applySettlementLine(tx, outflow, origin, chargeback);
             outflow.setStatusAfterHint(outflow.outflow().status().afterChargebackLine(outflow.now()));
-            boolean saved = EvidenceApplier.saveOutflow(sql, null, outflow, "failed");
+            boolean saved = EvidenceApplier.saveOutflow(tx, null, outflow, "failed");
             LockedPayment payment = outflow.payment();
             if ((saved || isReversal) && payment != null) {
                 Outflows.flagCallerReportedChargebacks(payment);

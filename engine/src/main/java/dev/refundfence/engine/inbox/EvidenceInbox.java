@@ -1,4 +1,5 @@
 package dev.refundfence.engine.inbox;
+import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
 import static dev.refundfence.engine.schema.Tables.PAYMENTS;
@@ -41,7 +42,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import org.jooq.Condition;
-import org.jooq.DSLContext;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
@@ -59,8 +59,10 @@ public final class EvidenceInbox {
     private static final int CONFIRMATIONS_PER_TRANSACTION = 50;
 
     private final Transactions transactions;
+private final DisputeInbox disputes;
 
-    public EvidenceInbox(Transactions transactions) {
+    public EvidenceInbox(Transactions transactions, DisputeInbox disputes) {
+this.disputes = disputes;
         this.transactions = transactions;
     }
 
@@ -98,9 +100,9 @@ public final class EvidenceInbox {
     // A repeated report is applied again. The provider or operators may have refuted it the first time, and it may have
     // become true since.
     private void applyRepeatedReport(Origin origin, ProviderEvent.RefundRef about, ReportedRefund reported) {
-        transactions.write(sql -> {
-            LockedRefund refund = lockMatchingRefund(sql, origin, about, reported);
-            return EvidenceApplier.applyReport(sql, refund, reported, origin, reported.outcome());
+        transactions.write(tx -> {
+            LockedRefund refund = lockMatchingRefund(tx, origin, about, reported);
+            return EvidenceApplier.applyReport(tx, refund, reported, origin, reported.outcome());
         });
     }
 
@@ -122,14 +124,14 @@ public final class EvidenceInbox {
             return;
         }
         var origin = Origin.ofLookup(provider, account, contract, Origin.Grade.HINT);
-        for (ProviderEvent event : transactions.read(sql -> ListedRefunds.newOrChanged(sql, origin, listed))) {
+        for (ProviderEvent event : transactions.read(tx -> ListedRefunds.newOrChanged(tx, origin, listed))) {
             String status = event.response().statusWord();
             InboxResult result =
                     store(origin, "listed/" + Sha256.hex(account + "/" + event.id() + "/" + status), event);
             ReportedRefund reported = event.refund();
             if (result instanceof InboxResult.Duplicate
                     && reported != null
-                    && transactions.read(sql -> EvidenceApplier.mustApplyAgain(sql, origin, reported))) {
+                    && transactions.read(tx -> EvidenceApplier.mustApplyAgain(tx, origin, reported))) {
                 applyRepeatedReport(origin, event.refundRef(), reported);
             }
         }
@@ -146,13 +148,13 @@ public final class EvidenceInbox {
                 .toList();
         List<ProviderEvent> toConfirm = external.isEmpty()
                 ? external
-                : transactions.read(sql -> ListedRefunds.newOrChanged(sql, origin, external));
+                : transactions.read(tx -> ListedRefunds.newOrChanged(tx, origin, external));
         for (int from = 0; from < toConfirm.size(); from += CONFIRMATIONS_PER_TRANSACTION) {
             List<ProviderEvent> part =
                     toConfirm.subList(from, Math.min(from + CONFIRMATIONS_PER_TRANSACTION, toConfirm.size()));
-            transactions.write(sql -> {
-                LockedPayment.lock(sql, query.provider(), query.account(), List.of(query.providerPaymentId()));
-                part.forEach(event -> ListedRefunds.confirmUnlessDecidedOrContradicted(sql, origin, event));
+            transactions.write(tx -> {
+                LockedPayment.lock(tx, query.provider(), query.account(), List.of(query.providerPaymentId()));
+                part.forEach(event -> ListedRefunds.confirmUnlessDecidedOrContradicted(tx, origin, event));
                 return true;
             });
         }
@@ -160,8 +162,8 @@ public final class EvidenceInbox {
 
     /** See {@link LockedPayment#setProviderLimit}. Does nothing if the payment is not registered. */
     public void storeProviderLimit(PaymentQuery query, @Nullable Money limit) {
-        transactions.write(sql -> {
-            LockedPayment.lock(sql, query.provider(), query.account(), List.of(query.providerPaymentId()))
+        transactions.write(tx -> {
+            LockedPayment.lock(tx, query.provider(), query.account(), List.of(query.providerPaymentId()))
                     .forEach(payment -> payment.setProviderLimit(limit));
             return true;
         });
@@ -170,7 +172,7 @@ public final class EvidenceInbox {
     /** The provider's IDs of the payment's refunds that lower its balance, or that the provider has ever shown. Reads without a lock. */
     public List<String> knownRefundIds(PaymentQuery payment) {
         var at = new Payment.ProviderRef(payment.provider(), payment.account(), payment.providerPaymentId());
-        return transactions.read(sql -> sql.select(OUTFLOWS.REFERENCE)
+        return transactions.read(tx -> tx.select(OUTFLOWS.REFERENCE)
                 .from(PAYMENTS)
                 .join(OUTFLOWS)
                 .on(OUTFLOWS.CALLER.eq(PAYMENTS.CALLER), OUTFLOWS.PAYMENT_ID.eq(PAYMENTS.PAYMENT_ID))
@@ -187,8 +189,8 @@ public final class EvidenceInbox {
      */
     public void followUpIncompleteList(
             Origin origin, PaymentQuery query, List<ProviderEvent> listed, @Nullable PaymentHint total) {
-        transactions.write(sql -> {
-            LockedPayment.lock(sql, query.provider(), query.account(), List.of(query.providerPaymentId()))
+        transactions.write(tx -> {
+            LockedPayment.lock(tx, query.provider(), query.account(), List.of(query.providerPaymentId()))
                     .forEach(payment -> ListedRefunds.handleIncompleteList(payment, origin, query, listed, total));
             return true;
         });
@@ -199,7 +201,7 @@ public final class EvidenceInbox {
      * disputes explains it. Returns whether the payment is registered.
      */
     public boolean store(Origin origin, PaymentHint hint) {
-        return transactions.write(sql -> applyPaymentHint(sql, origin, hint));
+        return transactions.write(tx -> applyPaymentHint(tx, origin, hint));
     }
 
     /**
@@ -207,16 +209,16 @@ public final class EvidenceInbox {
      * later.
      */
     public void storeUncollected(Origin origin, WebhookMessage.Uncollected event) {
-        transactions.write(sql -> {
-            Outflows.recordUncollected(sql, origin.with(Origin.Grade.HINT), event);
+        transactions.write(tx -> {
+            Outflows.recordUncollected(tx, origin.with(Origin.Grade.HINT), event);
             return true;
         });
     }
 
     /** Undoes an earlier {@link WebhookMessage.Uncollected}, because the money was collected after all. Does nothing if none was stored. */
     public void reverseUncollected(Origin origin, WebhookMessage.Collected event) {
-        transactions.write(sql -> {
-            Outflows.reverseUncollected(sql, origin.provider(), origin.account(), event);
+        transactions.write(tx -> {
+            Outflows.reverseUncollected(tx, origin.provider(), origin.account(), event);
             return true;
         });
         wakeRefundsAwaitingCapture(origin, List.of(event.providerPaymentId()));
@@ -227,13 +229,13 @@ public final class EvidenceInbox {
      * refund is open.
      */
     public void wakeRefundsAwaitingCapture(Origin origin, List<String> providerPaymentIds) {
-        boolean hasOpenRefund = transactions.read(sql -> sql.fetchExists(
+        boolean hasOpenRefund = transactions.read(tx -> tx.fetchExists(
                 PAYMENTS,
                 isAnyPayment(origin.provider(), origin.account(), providerPaymentIds),
                 PAYMENTS.RESERVED_MINOR.gt(0L)));
         if (hasOpenRefund) {
-            transactions.write(sql -> {
-                LockedPayment.lock(sql, origin.provider(), origin.account(), providerPaymentIds)
+            transactions.write(tx -> {
+                LockedPayment.lock(tx, origin.provider(), origin.account(), providerPaymentIds)
                         .forEach(LockedPayment::noteCaptureChanged);
                 return true;
             });
@@ -244,9 +246,9 @@ public final class EvidenceInbox {
      * Applies the hint to the payments that it identifies, or schedules a read for when they are registered. Returns whether any is
      * registered.
      */
-    private static boolean applyPaymentHint(DSLContext sql, Origin origin, PaymentHint hint) {
+    private static boolean applyPaymentHint(Tx tx, Origin origin, PaymentHint hint) {
         List<LockedPayment> payments =
-                LockedPayment.lock(sql, origin.provider(), origin.account(), hint.providerPaymentIds());
+                LockedPayment.lock(tx, origin.provider(), origin.account(), hint.providerPaymentIds());
         for (LockedPayment payment : payments) {
             Outflows.applyPaymentHint(payment, origin, hint);
         }
@@ -256,17 +258,17 @@ public final class EvidenceInbox {
         if (payments.isEmpty() && (origin.isProof() || hint.disputeId() != null)) {
             hint.providerPaymentIds()
                     .forEach(id -> PaymentReads.requestOnceRegistered(
-                            sql, new Payment.ProviderRef(origin.provider(), origin.account(), id)));
+                            tx, new Payment.ProviderRef(origin.provider(), origin.account(), id)));
         }
         return !payments.isEmpty();
     }
 
     /** Stores a dispute report, and holds or releases unsent refunds. Returns whether it updated a registered payment. Idempotent. */
     public boolean store(Origin origin, Dispute dispute) {
-        boolean applied = new DisputeInbox(transactions).storeEvent(origin.provider(), origin.account(), dispute);
+        boolean applied = disputes.storeEvent(origin.provider(), origin.account(), dispute);
         if (dispute.providerPaymentIds().isEmpty()
                 && transactions.read(
-                        sql -> DisputeReports.paymentIds(sql, origin.provider(), origin.account(), dispute.id())
+                        tx -> DisputeReports.paymentIds(tx, origin.provider(), origin.account(), dispute.id())
                                 .isEmpty())) {
             // No payment is known for this dispute. Store it as an unmatched report too, so that operators see it.
             String status = dispute.status().word();
@@ -284,27 +286,27 @@ public final class EvidenceInbox {
 
     /** Stores a dispute just fetched from the provider, in a call that lasted {@code took}. It overrides older reports. */
     public boolean storeDisputeFromPaymentRead(String provider, String account, Dispute dispute, Duration took) {
-        return new DisputeInbox(transactions).storeFromPaymentRead(provider, account, dispute, took);
+        return disputes.storeFromPaymentRead(provider, account, dispute, took);
     }
 
     private InboxResult store(Origin origin, String dedupKey, ProviderEvent event) {
         try {
-            return transactions.write(sql -> appendAndApply(sql, origin, dedupKey, event));
+            return transactions.write(tx -> appendAndApply(tx, origin, dedupKey, event));
         } catch (DuplicateKeyException seen) {
             return new InboxResult.Duplicate();
         }
     }
 
-    private static InboxResult appendAndApply(DSLContext sql, Origin origin, String dedupKey, ProviderEvent event) {
-        LockedRefund refund = lockMatchingRefund(sql, origin, event.refundRef(), event.refund());
+    private static InboxResult appendAndApply(Tx tx, Origin origin, String dedupKey, ProviderEvent event) {
+        LockedRefund refund = lockMatchingRefund(tx, origin, event.refundRef(), event.refund());
         ReportedRefund reported = event.refund();
         ReportedRefund reportToApply =
-                reported == null && refund == null ? lookupTriggerIfPaidOut(sql, origin, event.refundRef()) : reported;
+                reported == null && refund == null ? lookupTriggerIfPaidOut(tx, origin, event.refundRef()) : reported;
         InboxResult result;
         if (refund == null) {
-            long id = appendUnmatched(sql, origin, dedupKey, event);
+            long id = appendUnmatched(tx, origin, dedupKey, event);
             boolean ours = reportToApply != null
-                    && EvidenceApplier.applyReport(sql, null, reportToApply, origin, reportToApply.outcome())
+                    && EvidenceApplier.applyReport(tx, null, reportToApply, origin, reportToApply.outcome())
                                     .row()
                                     .getCaller()
                             != null;
@@ -315,13 +317,13 @@ public final class EvidenceInbox {
             if (reported == null) {
                 EvidenceApplier.applyReport(refund, outcome, event.response(), origin);
             } else if (!EvidenceApplier.repeatsResponseOfCurrentClaim(refund, outcome)) {
-                EvidenceApplier.applyReport(sql, refund, reported, origin, outcome);
+                EvidenceApplier.applyReport(tx, refund, reported, origin, outcome);
             }
         }
         // Apply what the webhook says about the payment, such as its refunded total. If the webhook only identifies a
         // refund and we know that refund, skip this: the lookup of that refund will show what changed.
         if (event.response().hint() != null && (reported != null || (refund == null && reportToApply == null))) {
-            applyPaymentHint(sql, origin, event.response().hint());
+            applyPaymentHint(tx, origin, event.response().hint());
         }
         return result;
     }
@@ -332,30 +334,28 @@ public final class EvidenceInbox {
      * database has lost.
      */
     private static @Nullable ReportedRefund lookupTriggerIfPaidOut(
-            DSLContext sql, Origin origin, ProviderEvent.RefundRef about) {
+            Tx tx, Origin origin, ProviderEvent.RefundRef about) {
         String id = about.providerRefundId();
-        OutflowsRecord row = id == null ? null : Outflows.findRefund(sql, origin.provider(), origin.account(), id);
+        OutflowsRecord row = id == null ? null : Outflows.findRefund(tx, origin.provider(), origin.account(), id);
         return row != null && Outflows.toOutflow(row).lowersBalance()
                 ? new ReportedRefund(row.getReference(), List.of(), null, ReportedRefund.Status.UNKNOWN)
                 : null;
     }
 
     /** Stores an event that matches no refund, with its reported outcome, because it may be matched to a refund later. */
-    static long appendUnmatched(DSLContext sql, Origin origin, String dedupKey, ProviderEvent event) {
+    static long appendUnmatched(Tx tx, Origin origin, String dedupKey, ProviderEvent event) {
         ReportedRefund reported = event.refund();
         ProviderOutcome outcome = reported == null ? ProviderEvent.CHANGED : reported.outcome();
-        Transactions.reportAfterCommit(
-                sql, new MetricEvent.EvidenceStored(origin.source().word(), false));
+        tx.reportAfterCommit(new MetricEvent.EvidenceStored(origin.source().word(), false));
         var about = new ObservationLog.RefundReference(
                 null, null, event.refundRef().providerKey(), event.refundRef().providerRefundId());
-        return ObservationLog.append(sql, origin, dedupKey, about, outcome, event.response());
+        return ObservationLog.append(tx, origin, dedupKey, about, outcome, event.response());
     }
 
     static InboxResult.Matched storeMatched(LockedRefund refund, Origin origin, String dedupKey, ProviderEvent event) {
         ProviderOutcome outcome = event.outcomeFor().apply(refund.sendRequest());
         RefundJobsRecord row = refund.row();
-        Transactions.reportAfterCommit(
-                refund.sql, new MetricEvent.EvidenceStored(origin.source().word(), true));
+        refund.tx.reportAfterCommit(new MetricEvent.EvidenceStored(origin.source().word(), true));
         var about = new ObservationLog.RefundReference(
                 row.getId(), null, row.getProviderKey(), event.refundRef().providerRefundId());
         long id = refund.appendObservation(origin, dedupKey, about, outcome, event.response());
@@ -365,16 +365,16 @@ public final class EvidenceInbox {
 
     /** Finds and locks our refund by the report's idempotency key, or else by the provider's refund ID; null if neither finds one. */
     static @Nullable LockedRefund lockMatchingRefund(
-            DSLContext sql, Origin origin, ProviderEvent.RefundRef about, @Nullable ReportedRefund reported) {
+            Tx tx, Origin origin, ProviderEvent.RefundRef about, @Nullable ReportedRefund reported) {
         String key = about.providerKey();
         String id = about.providerRefundId();
         LockedRefund byKey =
-                key == null ? null : LockedRefund.lockByProviderKey(sql, origin.provider(), origin.account(), key);
+                key == null ? null : LockedRefund.lockByProviderKey(tx, origin.provider(), origin.account(), key);
         if (byKey != null && reported != null && isOfAnotherSeller(byKey, reported)) {
             byKey = null;
         }
-        Long jobId = byKey != null || id == null ? null : findJobIdByProviderRefundId(sql, origin, id);
-        return jobId == null ? byKey : LockedRefund.lock(sql, jobId);
+        Long jobId = byKey != null || id == null ? null : findJobIdByProviderRefundId(tx, origin, id);
+        return jobId == null ? byKey : LockedRefund.lock(tx, jobId);
     }
 
     /** A seller can write any idempotency key into its own refunds' metadata, so a key proves nothing outside that seller's account. */
@@ -383,7 +383,7 @@ public final class EvidenceInbox {
         Payment.ProviderRef at = ours.payment.providerRef();
         return !ids.isEmpty()
                 && !ids.contains(at.providerPaymentId())
-                && ours.sql.fetchExists(
+                && ours.tx.fetchExists(
                         PAYMENTS,
                         isAnyPayment(at.provider(), at.account(), ids),
                         PAYMENTS.SELLER.isDistinctFrom(ours.payment.row().getSeller()));
@@ -396,8 +396,8 @@ public final class EvidenceInbox {
                 PAYMENTS.PROVIDER_PAYMENT_ID.in(providerPaymentIds));
     }
 
-    private static @Nullable Long findJobIdByProviderRefundId(DSLContext sql, Origin origin, String providerRefundId) {
-        OutflowsRecord outflow = Outflows.findRefund(sql, origin.provider(), origin.account(), providerRefundId);
+    private static @Nullable Long findJobIdByProviderRefundId(Tx tx, Origin origin, String providerRefundId) {
+        OutflowsRecord outflow = Outflows.findRefund(tx, origin.provider(), origin.account(), providerRefundId);
         if (outflow != null) {
             // A refund at the provider may be recorded as paying our refund although we did not send it: for example,
             // the caller's old system paid the same request. Its failure must not be mistaken for the failure of our
@@ -405,7 +405,7 @@ public final class EvidenceInbox {
             boolean wasSentByAnotherSystem = outflow.getAssigned() && outflow.getBookedAt() == null;
             return Outflows.isRefundLinkTrusted(outflow) && !wasSentByAnotherSystem ? outflow.getJobId() : null;
         }
-        return sql.fetchValue(
+        return tx.fetchValue(
                 REFUND_JOBS.ID,
                 DSL.and(
                         REFUND_JOBS.PROVIDER.eq(origin.provider()),

@@ -1,4 +1,5 @@
 package dev.refundfence.engine.inbox;
+import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
@@ -25,7 +26,6 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
 /** Compares a provider's list of refunds with our records. */
@@ -78,8 +78,8 @@ final class ListedRefunds {
      * Returns the listed refunds that are new to us, or whose status differs from the confirmed status in our records. A failed refund that
      * we do not know is skipped, unless it has the idempotency key of a refund that we have sent and that is still open.
      */
-    static List<ProviderEvent> newOrChanged(DSLContext sql, Origin origin, List<ProviderEvent> listed) {
-        Set<String> openSendKeys = sql.select(REFUND_JOBS.PROVIDER_KEY)
+    static List<ProviderEvent> newOrChanged(Tx tx, Origin origin, List<ProviderEvent> listed) {
+        Set<String> openSendKeys = tx.select(REFUND_JOBS.PROVIDER_KEY)
                 .from(REFUND_JOBS.forceIndex("uk_refund_jobs_provider_key"))
                 .where(REFUND_JOBS.PROVIDER.eq(origin.provider()), REFUND_JOBS.PROVIDER_ACCOUNT.eq(origin.account()))
                 .and(REFUND_JOBS.PROVIDER_KEY.in(listed.stream()
@@ -88,7 +88,7 @@ final class ListedRefunds {
                 .and(REFUND_JOBS.STATE.in(RefundState.READY, RefundState.RUNNING))
                 .and(REFUND_JOBS.FIRST_SENT_AT.isNotNull())
                 .fetchSet(REFUND_JOBS.PROVIDER_KEY);
-        Map<String, ReportedRefund.Status> proven = sql.select(OUTFLOWS.REFERENCE, OUTFLOWS.PROVEN)
+        Map<String, ReportedRefund.Status> proven = tx.select(OUTFLOWS.REFERENCE, OUTFLOWS.PROVEN)
                 .from(OUTFLOWS.forceIndex("uk_outflows_once"))
                 .where(Outflows.ofAccount(origin.provider(), origin.account(), OutflowKind.REFUND))
                 .and(OUTFLOWS.REFERENCE.in(listed.stream()
@@ -125,16 +125,16 @@ final class ListedRefunds {
      * Records the listed refund as confirmed by the provider. Does nothing if it has a confirmed status or a reported failure already, if
      * it is polled (as after an operator's decision), or if it pays one of our refunds.
      */
-    static void confirmUnlessDecidedOrContradicted(DSLContext sql, Origin origin, ProviderEvent event) {
+    static void confirmUnlessDecidedOrContradicted(Tx tx, Origin origin, ProviderEvent event) {
         ReportedRefund reported = Objects.requireNonNull(event.refund());
-        LockedOutflow outflow = LockedOutflow.lockOrAdd(sql, origin, OutflowKind.REFUND, reported.providerRefundId());
+        LockedOutflow outflow = LockedOutflow.lockOrAdd(tx, origin, OutflowKind.REFUND, reported.providerRefundId());
         Outflow known = outflow.outflow();
         OutflowStatus.OpenHint hint = known.status().openHint();
         boolean mayHaveFailed = hint != null && hint.reportedStatus() == ReportedRefund.Status.FAILED;
         if (known.status().proven() == null && !known.watched() && known.paysRefundId() == null && !mayHaveFailed) {
             outflow.applyReport(reported, origin, null);
             outflow.save();
-            EvidenceInbox.appendUnmatched(sql, origin, "outflow/" + UUID.randomUUID(), event);
+            EvidenceInbox.appendUnmatched(tx, origin, "outflow/" + UUID.randomUUID(), event);
         }
     }
 }

@@ -1,4 +1,5 @@
 package dev.refundfence.engine.inbox;
+import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.OBSERVATION_MATCHES;
 import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
@@ -23,7 +24,6 @@ import dev.refundfence.sql.DuplicateKeyException;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jooq.Condition;
-import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jooq.Records;
 import org.jooq.impl.DSL;
@@ -67,12 +67,12 @@ public final class OrphanMatcher {
      * {@code limit} from each group.
      */
     public int matchNext(int limit) {
-        List<Match> found = transactions.read(sql -> {
+        List<Match> found = transactions.read(tx -> {
             List<Long> ids = Stream.of(newScanFromNewest(), cyclingScan)
-                    .flatMap(scan -> scan.next(sql, IS_NEW_MATCH, limit).stream())
+                    .flatMap(scan -> scan.next(tx, IS_NEW_MATCH, limit).stream())
                     .map(row -> row.get(PROVIDER_OBSERVATIONS.ID))
                     .toList();
-            return sql.select(PROVIDER_OBSERVATIONS.ID, MATCHING_JOB_ID)
+            return tx.select(PROVIDER_OBSERVATIONS.ID, MATCHING_JOB_ID)
                     .from(PROVIDER_OBSERVATIONS)
                     .where(PROVIDER_OBSERVATIONS.ID.in(ids), IS_NEW_MATCH)
                     .orderBy(PROVIDER_OBSERVATIONS.ID)
@@ -117,8 +117,8 @@ public final class OrphanMatcher {
     /** Returns false if another instance stored the match first. */
     private boolean tryStoreMatch(Match match) {
         try {
-            return transactions.write(sql -> {
-                LockedRefund refund = LockedRefund.lock(sql, match.jobId());
+            return transactions.write(tx -> {
+                LockedRefund refund = LockedRefund.lock(tx, match.jobId());
                 Observation orphan = refund.matchObservation(match.observationId());
                 EvidenceApplier.onNewObservation(refund, orphan);
                 if (refund.state().isClosed()) {
@@ -138,11 +138,11 @@ public final class OrphanMatcher {
             return;
         }
         RefundJobsRecord job = refund.row();
-        OutflowsRecord outflow = Outflows.findRefund(refund.sql, job.getProvider(), job.getProviderAccount(), id);
+        OutflowsRecord outflow = Outflows.findRefund(refund.tx, job.getProvider(), job.getProviderAccount(), id);
         if (outflow == null || !job.getId().equals(outflow.getJobId())) {
             Origin origin = refund.payment.origin(orphan.kind(), Origin.Grade.HINT, true);
             var changed = new ReportedRefund(id, List.of(), null, ReportedRefund.Status.UNKNOWN);
-            EvidenceApplier.applyReport(refund.sql, refund, changed, origin, changed.outcome());
+            EvidenceApplier.applyReport(refund.tx, refund, changed, origin, changed.outcome());
         }
     }
 
@@ -151,12 +151,12 @@ public final class OrphanMatcher {
      * happens if the database lost the request, or if an earlier installation sent it. Returns null if the payment has no such refund, or
      * if that refund failed.
      */
-    public static @Nullable Long findUnmatchedRefundMinor(DSLContext sql, PaymentsRecord payment, ProviderKey key) {
+    public static @Nullable Long findUnmatchedRefundMinor(Tx tx, PaymentsRecord payment, ProviderKey key) {
         // Such a refund counts as external money, so an ordinary payment needs no query.
         if (payment.getExternalMinor() == 0) {
             return null;
         }
-        return sql.select(OUTFLOWS.AMOUNT_MINOR)
+        return tx.select(OUTFLOWS.AMOUNT_MINOR)
                 .from(PROVIDER_OBSERVATIONS)
                 .join(OUTFLOWS)
                 .on(OUTFLOWS.REFERENCE.eq(PROVIDER_OBSERVATIONS.PROVIDER_REFUND_ID))
@@ -195,7 +195,7 @@ public final class OrphanMatcher {
     }
 
     private static void matchAll(LockedRefund refund, Condition which) {
-        List<Long> orphans = refund.sql
+        List<Long> orphans = refund.tx
                 .select(PROVIDER_OBSERVATIONS.ID)
                 .from(PROVIDER_OBSERVATIONS)
                 .leftAntiJoin(OBSERVATION_MATCHES)

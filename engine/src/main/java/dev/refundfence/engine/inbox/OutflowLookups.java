@@ -66,9 +66,6 @@ public final class OutflowLookups {
         this.lease = lease;
     }
 
-    public PaymentReads paymentReads() {
-        return new PaymentReads(transactions, lease);
-    }
 
     /**
      * The right to look one outflow up and to write the result.
@@ -88,14 +85,14 @@ public final class OutflowLookups {
 
     /** Claims the outflow's lookup. Empty if it is no longer due, or if it belongs to an open refund, whose workflow polls it anyway. */
     public Optional<Claim> claim(long id, ProviderContract contract) {
-        return transactions.run(sql -> {
-            LockedOutflow locked = LockedOutflow.lock(sql, id);
+        return transactions.run(tx -> {
+            LockedOutflow locked = LockedOutflow.lock(tx, id);
             OutflowsRecord row = locked.row();
             if (row.getNextLookupAt() == null || row.getNextLookupAt().isAfter(locked.now())) {
                 return TransactionResult.rollBack(Optional.empty());
             }
             RefundJobsRecord job =
-                    row.getJobId() == null ? null : sql.fetchSingle(REFUND_JOBS, REFUND_JOBS.ID.eq(row.getJobId()));
+                    row.getJobId() == null ? null : tx.fetchSingle(REFUND_JOBS, REFUND_JOBS.ID.eq(row.getJobId()));
             boolean polled = job != null
                     && Jobs.dueAt(job) != null
                     && !locked.outflow().status().hasContradictingHint();
@@ -126,12 +123,12 @@ public final class OutflowLookups {
     public void storeFoundRefund(Claim claim, ProviderEvent shown) {
         ProviderContract contract = claim.contract();
         ReportedRefund reported = Objects.requireNonNull(shown.refund());
-        transactions.write(sql -> {
-            LockedRefund refund = EvidenceInbox.lockMatchingRefund(sql, claim.origin(), shown.refundRef(), reported);
+        transactions.write(tx -> {
+            LockedRefund refund = EvidenceInbox.lockMatchingRefund(tx, claim.origin(), shown.refundRef(), reported);
             if (refund != null) {
                 OrphanMatcher.matchByProviderRefundId(refund, reported.providerRefundId());
             }
-            LockedOutflow outflow = LockedOutflow.lock(sql, claim.outflow().id());
+            LockedOutflow outflow = LockedOutflow.lock(tx, claim.outflow().id());
             boolean newest = outflow.row().getAttempt() == claim.attempt();
             // A stale lookup that only repeats the failure known at its claim must not reverse money that the provider
             // has paid since.
@@ -158,7 +155,7 @@ public final class OutflowLookups {
             ProviderOutcome outcome =
                     refund == null ? reported.outcome() : shown.outcomeFor().apply(refund.sendRequest());
             String code = outcome instanceof ProviderOutcome.Failed failed ? failed.code() : "failed";
-            EvidenceApplier.saveOutflow(sql, refund, outflow, code);
+            EvidenceApplier.saveOutflow(tx, refund, outflow, code);
             boolean changed =
                     !before.moneyFingerprint().equals(outflow.outflow().moneyFingerprint());
             PaymentHint hint = shown.response().hint();
@@ -181,7 +178,7 @@ public final class OutflowLookups {
                 }
             } else if (changed && payment != null) {
                 // Log the response only for a registered payment. Other payments' refunds keep just their first report.
-                EvidenceInbox.appendUnmatched(sql, origin, dedupKey, shown);
+                EvidenceInbox.appendUnmatched(tx, origin, dedupKey, shown);
             }
             return true;
         });
@@ -304,8 +301,8 @@ public final class OutflowLookups {
 
     private void storeIfNewestClaim(
             Claim claim, @Nullable ProviderOutcome outcomeIfNotShown, Function<LockedOutflow, OutflowStatus> result) {
-        transactions.write(sql -> {
-            LockedOutflow outflow = LockedOutflow.lock(sql, claim.outflow().id());
+        transactions.write(tx -> {
+            LockedOutflow outflow = LockedOutflow.lock(tx, claim.outflow().id());
             if (outflow.row().getAttempt() != claim.attempt()) {
                 return false;
             }
@@ -315,20 +312,18 @@ public final class OutflowLookups {
                     && outflow.outflow().kind() != OutflowKind.UNEXPLAINED
                     && outflow.row().getOverdue()
                     && !wasOverdue) {
-                Transactions.afterCommit(
-                        sql,
-                        () -> LOG.warn(
+                tx.afterCommit(() -> LOG.warn(
                                 "report_unconfirmed: {} did not report which payment a refund or chargeback belongs to (outflow {}). It stays listed as an unmatched provider event",
                                 outflow.row().getProvider(),
                                 outflow.row().getId()));
             }
-            boolean changed = EvidenceApplier.saveOutflow(sql, null, outflow, "failed");
+            boolean changed = EvidenceApplier.saveOutflow(tx, null, outflow, "failed");
             Long refundId = outflow.outflow().paysRefundId();
             if (outcomeIfNotShown instanceof ProviderOutcome.NotFound
                     && outflow.outflow().isPending()
                     && refundId != null) {
                 EvidenceApplier.onPendingRefundNotFound(
-                        LockedRefund.lock(sql, refundId), outflow.outflow().reference());
+                        LockedRefund.lock(tx, refundId), outflow.outflow().reference());
             }
             return changed;
         });

@@ -54,9 +54,9 @@ public final class WebhookInbox {
     private final Transactions transactions;
     private final EvidenceInbox evidence;
 
-    public WebhookInbox(Transactions transactions) {
+    public WebhookInbox(Transactions transactions, EvidenceInbox evidence) {
         this.transactions = transactions;
-        this.evidence = new EvidenceInbox(transactions);
+        this.evidence = evidence;
     }
 
     /** A webhook as one provider's adapter has authenticated and parsed it, using that provider's own secrets. */
@@ -233,12 +233,12 @@ public final class WebhookInbox {
     }
 
     private boolean isRegistered(Origin origin, List<String> providerPaymentIds, Condition which) {
-        return transactions.read(sql -> sql.fetchExists(
+        return transactions.read(tx -> tx.fetchExists(
                 PAYMENTS, EvidenceInbox.isAnyPayment(origin.provider(), origin.account(), providerPaymentIds), which));
     }
 
     private boolean isRefundOfSeller(Origin origin, String providerRefundId, String seller) {
-        return transactions.read(sql -> sql.fetchExists(
+        return transactions.read(tx -> tx.fetchExists(
                 OUTFLOWS.join(PAYMENTS)
                         .on(PAYMENTS.CALLER.eq(OUTFLOWS.CALLER), PAYMENTS.PAYMENT_ID.eq(OUTFLOWS.PAYMENT_ID)),
                 Outflows.ofAccount(origin.provider(), origin.account(), OutflowKind.REFUND),

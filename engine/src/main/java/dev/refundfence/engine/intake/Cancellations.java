@@ -1,4 +1,5 @@
 package dev.refundfence.engine.intake;
+import dev.refundfence.engine.db.Tx;
 
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.db.OperatorActions;
@@ -25,7 +26,6 @@ import dev.refundfence.sql.TransactionResult;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.function.Consumer;
-import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
 /** Cancels refunds that cannot have been paid. Each method throws {@link RecoveryModeException} in recovery mode. */
@@ -48,25 +48,25 @@ public final class Cancellations {
      * that a late request is never paid. Idempotent, also after a {@link CommitUnknownException}.
      */
     public CancellationResult cancel(RefundKey key) {
-        return cancelOrLeaveTombstone(key, "caller " + key.caller().value(), sql -> {});
+        return cancelOrLeaveTombstone(key, "caller " + key.caller().value(), tx -> {});
     }
 
     /** Like {@link #cancel(RefundKey)}, for an operator. {@code action} goes to the audit log if this call cancels anything. */
     public CancellationResult cancel(RefundKey key, Action action) {
-        return cancelOrLeaveTombstone(key, action.operator(), sql -> OperatorActions.record(sql, action));
+        return cancelOrLeaveTombstone(key, action.operator(), tx -> OperatorActions.record(tx, action));
     }
 
-    private CancellationResult cancelOrLeaveTombstone(RefundKey key, String actor, Consumer<DSLContext> audit) {
-        return transactions.run(sql -> {
-            RecoveryMode.requireOff(sql);
-            boolean isNewKey = OperationKeys.tryToTake(sql, key);
-            LockedRefund refund = LockedRefund.lock(sql, key);
+    private CancellationResult cancelOrLeaveTombstone(RefundKey key, String actor, Consumer<Tx> audit) {
+        return transactions.run(tx -> {
+            RecoveryMode.requireOff(tx);
+            boolean isNewKey = OperationKeys.tryToTake(tx, key);
+            LockedRefund refund = LockedRefund.lock(tx, key);
             if (isNewKey || (refund != null && !refund.state().isClosed())) {
-                audit.accept(sql);
+                audit.accept(tx);
             }
             return refund == null
                     ? TransactionResult.commit(new CancellationResult.CancelledBeforeRequest(
-                            !isNewKey && RejectedRequests.isTakenOver(sql, key)))
+                            !isNewKey && RejectedRequests.isTakenOver(tx, key)))
                     : cancel(refund, actor, null);
         });
     }
@@ -78,11 +78,11 @@ public final class Cancellations {
      * @return false, with nothing changed, if the request is not listed, for example because a retry has just been accepted
      */
     public boolean dismissRejected(RefundKey key, String operator, String reason) {
-        return transactions.run(sql -> {
-            RecoveryMode.requireOff(sql);
+        return transactions.run(tx -> {
+            RecoveryMode.requireOff(tx);
             RejectedRequests.RejectedRequest request =
-                    RejectedRequests.find(sql, key.caller(), new UnpaidItem.OfKey(key.operationKey()));
-            return request != null && RejectedRequests.tryToDismiss(sql, request, operator, reason)
+                    RejectedRequests.find(tx, key.caller(), new UnpaidItem.OfKey(key.operationKey()));
+            return request != null && RejectedRequests.tryToDismiss(tx, request, operator, reason)
                     ? TransactionResult.commit(true)
                     : TransactionResult.rollBack(false);
         });
@@ -90,9 +90,9 @@ public final class Cancellations {
 
     /** Cancels a stored refund for its requester, and stores {@code code} as its failure code. Idempotent. */
     public CancellationResult cancelAsRequester(long jobId, String requester, String code) {
-        return transactions.run(sql -> {
-            RecoveryMode.requireOff(sql);
-            return cancel(LockedRefund.lock(sql, jobId), requester, code);
+        return transactions.run(tx -> {
+            RecoveryMode.requireOff(tx);
+            return cancel(LockedRefund.lock(tx, jobId), requester, code);
         });
     }
 
@@ -110,15 +110,15 @@ public final class Cancellations {
     }
 
     private CancellationResult cancelAndAudit(RefundKey key, String operator, Consumer<LockedRefund> prepare) {
-        return transactions.run(sql -> {
-            RecoveryMode.requireOff(sql);
-            LockedRefund refund = LockedRefund.lock(sql, key);
+        return transactions.run(tx -> {
+            RecoveryMode.requireOff(tx);
+            LockedRefund refund = LockedRefund.lock(tx, key);
             if (refund == null) {
                 return TransactionResult.rollBack(new NotFound());
             }
             if (!refund.state().isClosed()) {
                 OperatorActions.record(
-                        sql, new Action(operator, Kind.CANCEL_REFUND, ActionTarget.refund(refund.row()), null, null));
+                        tx, new Action(operator, Kind.CANCEL_REFUND, ActionTarget.refund(refund.row()), null, null));
             }
             prepare.accept(refund);
             return cancel(refund, operator, null);
@@ -133,17 +133,17 @@ public final class Cancellations {
      * @return false, with nothing changed, if the refund may have been paid since it failed
      */
     public boolean waiveIfUnpaid(RefundKey key) {
-        return transactions.write(sql -> {
-            RecoveryMode.requireOff(sql);
-            LockedRefund refund = LockedRefund.lock(sql, key);
+        return transactions.write(tx -> {
+            RecoveryMode.requireOff(tx);
+            LockedRefund refund = LockedRefund.lock(tx, key);
             if (refund == null || (refund.state() != RefundState.FAILED && refund.state() != RefundState.RETURNED)) {
                 return true;
             }
             if (CancelRule.mayBePaidAfterFailure(refund)) {
                 return false;
             }
-            OperationKeys.markWaived(sql, key);
-            Jobs.markHandled(sql, refund.row().getId());
+            OperationKeys.markWaived(tx, key);
+            Jobs.markHandled(tx, refund.row().getId());
             return true;
         });
     }

@@ -1,4 +1,5 @@
 package dev.refundfence.engine.intake;
+import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.CONFLICTING_REQUESTS;
 import static dev.refundfence.engine.schema.Tables.PAYMENTS;
@@ -16,7 +17,6 @@ import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.ValidRefundRequest;
 import java.util.List;
 import org.jooq.Condition;
-import org.jooq.DSLContext;
 import org.jooq.Record2;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
@@ -39,33 +39,33 @@ final class ConflictingRequests {
 
     /** Idempotent. A request that has left the inbox stays out of it. Returns whether there was room for the request. */
     static boolean record(
-            DSLContext sql, RefundKey key, @Nullable String paymentId, @Nullable Money amount, String message) {
+            Tx tx, RefundKey key, @Nullable String paymentId, @Nullable Money amount, String message) {
         String caller = key.caller().value();
         var row = new ConflictingRequestsRecord();
         row.setCaller(caller);
         row.setOperationKey(key.operationKey().value());
-        row.setPaymentId(paymentId == null ? null : PaymentTables.storedId(sql, caller, paymentId));
+        row.setPaymentId(paymentId == null ? null : PaymentTables.storedId(tx, caller, paymentId));
         row.setAmountMinor(amount == null ? null : amount.minor());
         row.setCurrency(amount == null ? null : amount.currency());
         row.setRequestHash(Sha256.hex(row.getPaymentId() + " " + row.getAmountMinor() + " " + row.getCurrency()));
         row.setMessage(OperatorText.oneLine(message));
-        if (!sql.fetchExists(CONFLICTING_REQUESTS, isSameAs(row)) && !hasRoomFor(sql, row)) {
+        if (!tx.fetchExists(CONFLICTING_REQUESTS, isSameAs(row)) && !hasRoomFor(tx, row)) {
             LOG.warn("operation_key_conflict: request {} was not recorded, because the list of conflicts is full", key);
             return false;
         }
-        var insert = sql.insertInto(CONFLICTING_REQUESTS)
+        var insert = tx.insertInto(CONFLICTING_REQUESTS)
                 .set(row)
                 .set(CONFLICTING_REQUESTS.FIRST_REJECTED_AT, DatabaseClock.NOW)
                 .set(CONFLICTING_REQUESTS.LAST_REJECTED_AT, DatabaseClock.NOW);
-        Inserts.orUpdate(sql, insert, CONFLICTING_REQUESTS.LAST_REJECTED_AT, DatabaseClock.NOW);
+        Inserts.orUpdate(tx, insert, CONFLICTING_REQUESTS.LAST_REJECTED_AT, DatabaseClock.NOW);
         return true;
     }
 
-    private static boolean hasRoomFor(DSLContext sql, ConflictingRequestsRecord row) {
+    private static boolean hasRoomFor(Tx tx, ConflictingRequestsRecord row) {
         Condition isSamePayment = row.getPaymentId() == null
                 ? DSL.falseCondition()
                 : CONFLICTING_REQUESTS.PAYMENT_ID.eq(row.getPaymentId());
-        Record2<Integer, Integer> open = sql.select(DSL.count(), DSL.count(DSL.when(isSamePayment, 1)))
+        Record2<Integer, Integer> open = tx.select(DSL.count(), DSL.count(DSL.when(isSamePayment, 1)))
                 .from(CONFLICTING_REQUESTS)
                 .where(IS_OPEN, CONFLICTING_REQUESTS.CALLER.eq(row.getCaller()))
                 .fetchSingle();
@@ -73,8 +73,8 @@ final class ConflictingRequests {
     }
 
     /** Takes the request out of the inbox. Returns whether it was there. */
-    static boolean close(DSLContext sql, String caller, String operationKey, String requestHash) {
-        return sql.update(CONFLICTING_REQUESTS)
+    static boolean close(Tx tx, String caller, String operationKey, String requestHash) {
+        return tx.update(CONFLICTING_REQUESTS)
                         .set(CONFLICTING_REQUESTS.CLOSED_AT, DatabaseClock.NOW)
                         .where(hasId(caller, operationKey, requestHash), IS_OPEN)
                         .execute()
@@ -85,8 +85,8 @@ final class ConflictingRequests {
      * The open requests that have turned out to repeat their key's refund. For example, the refund is for pi_1, the request is for order-1,
      * and we have since learned that both are the same payment.
      */
-    static List<ConflictingRequestsRecord> findRepeats(DSLContext sql) {
-        return sql.select(CONFLICTING_REQUESTS.fields())
+    static List<ConflictingRequestsRecord> findRepeats(Tx tx) {
+        return tx.select(CONFLICTING_REQUESTS.fields())
                 .from(CONFLICTING_REQUESTS)
                 .straightJoin(REFUND_JOBS)
                 .on(
@@ -104,12 +104,12 @@ final class ConflictingRequests {
      * The open requests that have since become their key's refund. For example, a request conflicts with one that waits for its provider,
      * that one is never stored, and the caller sends the second one again.
      */
-    static List<ConflictingRequestsRecord> findAcceptedSince(DSLContext sql) {
+    static List<ConflictingRequestsRecord> findAcceptedSince(Tx tx) {
         Condition isSameAmount = REFUND_JOBS
                 .AMOUNT_MINOR
                 .eq(CONFLICTING_REQUESTS.AMOUNT_MINOR)
                 .and(REFUND_JOBS.CURRENCY.eq(CONFLICTING_REQUESTS.CURRENCY));
-        return sql
+        return tx
                 .select(CONFLICTING_REQUESTS.fields())
                 .select(REFUND_JOBS.REQUEST_HASH, REFUND_JOBS.CURRENCY)
                 .from(CONFLICTING_REQUESTS)

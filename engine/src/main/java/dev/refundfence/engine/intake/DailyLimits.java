@@ -1,4 +1,5 @@
 package dev.refundfence.engine.intake;
+import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.DAILY_TOTALS;
 
@@ -13,7 +14,6 @@ import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.LongSupplier;
-import org.jooq.DSLContext;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
@@ -39,16 +39,16 @@ public record DailyLimits(Map<String, Map<String, Long>> byCaller) {
      *
      * @return null if the total is within the limit. Otherwise a rejection, and the transaction must be rolled back
      */
-    public IntakeResult.@Nullable Rejected tryAddToDailyTotal(DSLContext sql, ValidRefundRequest request, Instant now) {
+    public IntakeResult.@Nullable Rejected tryAddToDailyTotal(Tx tx, ValidRefundRequest request, Instant now) {
         return rejectIfOverLimit(
-                request, () -> addToTodaysTotal(sql, request.key().caller().value(), request.amount(), now));
+                request, () -> addToTodaysTotal(tx, request.key().caller().value(), request.amount(), now));
     }
 
     /** Returns how much the caller can still refund in bulk today, in minor units by currency. Empty if it has no limit. Takes no locks. */
-    public Map<String, Long> leftForBulkToday(DSLContext sql, String caller) {
+    public Map<String, Long> leftForBulkToday(Tx tx, String caller) {
         Map<String, Long> left = new HashMap<>(byCaller.getOrDefault(caller, Map.of()));
         left.replaceAll(
-                (currency, limit) -> limitForBulk(limit) - todaysTotal(sql, caller, currency, DatabaseClock.read(sql)));
+                (currency, limit) -> limitForBulk(limit) - todaysTotal(tx, caller, currency, DatabaseClock.read(tx)));
         return left;
     }
 
@@ -85,21 +85,21 @@ public record DailyLimits(Map<String, Map<String, Long>> byCaller) {
     }
 
     /** Returns the new total. */
-    private static long addToTodaysTotal(DSLContext sql, String caller, Money amount, Instant now) {
+    private static long addToTodaysTotal(Tx tx, String caller, Money amount, Instant now) {
         Instant today = now.truncatedTo(ChronoUnit.DAYS);
-        var insert = sql.insertInto(DAILY_TOTALS)
+        var insert = tx.insertInto(DAILY_TOTALS)
                 .set(DAILY_TOTALS.CALLER, caller)
                 .set(DAILY_TOTALS.CURRENCY, amount.currency())
                 .set(DAILY_TOTALS.UTC_DAY, today)
                 .set(DAILY_TOTALS.ACCEPTED_MINOR, amount.minor());
         // Plain SQL, because MariaDB rejects what jOOQ generates for MySQL.
-        sql.execute(
+        tx.execute(
                 "{0} ON DUPLICATE KEY UPDATE accepted_minor = accepted_minor + {1}", insert, DSL.val(amount.minor()));
-        return todaysTotal(sql, caller, amount.currency(), now);
+        return todaysTotal(tx, caller, amount.currency(), now);
     }
 
-    private static long todaysTotal(DSLContext sql, String caller, String currency, Instant now) {
-        return sql.fetchOptional(
+    private static long todaysTotal(Tx tx, String caller, String currency, Instant now) {
+        return tx.fetchOptional(
                         DAILY_TOTALS,
                         DAILY_TOTALS.CALLER.eq(caller),
                         DAILY_TOTALS.CURRENCY.eq(currency),

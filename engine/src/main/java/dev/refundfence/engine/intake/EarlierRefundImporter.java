@@ -178,7 +178,7 @@ final class EarlierRefundImporter {
     private @Nullable String operationKeyIfSentByUs(ProviderEvent entry) {
         return entry.refundRef().providerKey() == null
                 ? null
-                : payment.sql.fetchValue(
+                : payment.tx.fetchValue(
                         REFUND_JOBS.OPERATION_KEY,
                         DSL.and(
                                 REFUND_JOBS.PROVIDER.eq(payment.row().getProvider()),
@@ -292,7 +292,7 @@ final class EarlierRefundImporter {
      */
     private boolean importOneRefund(String field, EarlierRefund refund, @Nullable KnownRefund match) {
         String key = refund.operationKey();
-        RefundJobsRecord requested = key == null ? null : Jobs.find(payment.sql, refundKey(key));
+        RefundJobsRecord requested = key == null ? null : Jobs.find(payment.tx, refundKey(key));
         validate(field, refund, match, requested);
         if (match != null && match.operationKey() != null) {
             return false;
@@ -303,7 +303,7 @@ final class EarlierRefundImporter {
         Origin origin = payment.origin(
                 ReportSource.CALLER, Origin.Grade.PROOF, history.contract().isFailureFinal());
         OutflowKind kind = refund.wasPaidAnotherWay() ? OutflowKind.TRANSFER : OutflowKind.REFUND;
-        LockedOutflow outflow = LockedOutflow.lockOrAdd(payment.sql, origin, kind, reference);
+        LockedOutflow outflow = LockedOutflow.lockOrAdd(payment.tx, origin, kind, reference);
         if (isOfAnotherPayment(outflow.row())) {
             throw invalid(
                     field
@@ -414,7 +414,7 @@ final class EarlierRefundImporter {
                 money(refund.amountMinor()),
                 ValidRefundRequest.Extras.NONE);
         Instant at = Objects.requireNonNullElse(outflow.outflow().createdNoLaterThan(), payment.lockedAt);
-        OperationKeys.tryToTake(payment.sql, request.key());
+        OperationKeys.tryToTake(payment.tx, request.key());
         RefundJobsRecord row = RefundWriter.newRow(request, payment, history.contract());
         row.setState(RefundState.SUCCEEDED);
         row.setLane(Lane.NO_CALL);

@@ -1,10 +1,10 @@
 package dev.refundfence.engine.intake;
+import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.OPERATION_KEYS;
 
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.db.DatabaseClock;
-import org.jooq.DSLContext;
 
 /**
  * Resolves the race between a refund request and its cancellation. Both insert the operation key, so whichever comes second waits for the
@@ -16,8 +16,8 @@ final class OperationKeys {
     private OperationKeys() {}
 
     /** Returns false if an earlier request or cancel has taken the key. */
-    static boolean tryToTake(DSLContext sql, RefundKey key) {
-        int rows = sql.insertInto(OPERATION_KEYS)
+    static boolean tryToTake(Tx tx, RefundKey key) {
+        int rows = tx.insertInto(OPERATION_KEYS)
                 .set(OPERATION_KEYS.CALLER, key.caller().value())
                 .set(OPERATION_KEYS.OPERATION_KEY, key.operationKey().value())
                 .set(OPERATION_KEYS.CREATED_AT, DatabaseClock.NOW)
@@ -26,8 +26,8 @@ final class OperationKeys {
         return rows == 1;
     }
 
-    static void markWaived(DSLContext sql, RefundKey key) {
-        sql.update(OPERATION_KEYS)
+    static void markWaived(Tx tx, RefundKey key) {
+        tx.update(OPERATION_KEYS)
                 .set(OPERATION_KEYS.WAIVED, true)
                 .where(OPERATION_KEYS.CALLER.eq(key.caller().value()))
                 .and(OPERATION_KEYS.OPERATION_KEY.eq(key.operationKey().value()))

@@ -1,4 +1,5 @@
 package dev.refundfence.engine.intake;
+import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
@@ -27,7 +28,6 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jooq.Condition;
-import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,9 +39,9 @@ public final class PaymentIntake {
     private final Transactions transactions;
     private final Payments payments;
 
-    public PaymentIntake(Transactions transactions) {
+    public PaymentIntake(Transactions transactions, Payments payments) {
         this.transactions = transactions;
-        this.payments = new Payments(transactions);
+        this.payments = payments;
     }
 
     public RegistrationResult register(Payment payment) {
@@ -59,7 +59,7 @@ public final class PaymentIntake {
         return RegistrationResult.catchingRejection(() -> {
             try {
                 return transactions.write(
-                        sql -> new RegistrationResult.Registered(LockedPayment.insert(sql, payment, fromFile)));
+                        tx -> new RegistrationResult.Registered(LockedPayment.insert(tx, payment, fromFile)));
             } catch (DuplicateKeyException duplicate) {
                 Optional<StoredPayment> stored = payments.find(payment.providerRef());
                 requireNoConflict(
@@ -80,11 +80,11 @@ public final class PaymentIntake {
     RegistrationResult registerFromProvider(Payment payment) {
         return RegistrationResult.catchingRejection(() -> {
             try {
-                return transactions.write(sql -> new RegistrationResult.Registered(insert(sql, payment, null)));
+                return transactions.write(tx -> new RegistrationResult.Registered(insert(tx, payment, null)));
             } catch (DuplicateKeyException duplicate) {
                 requireNoConflict(payments, payment);
                 return transactions.write(
-                        sql -> new RegistrationResult.AlreadyRegistered(update(lock(sql, payment), payment, null)));
+                        tx -> new RegistrationResult.AlreadyRegistered(update(lock(tx, payment), payment, null)));
             }
         });
     }
@@ -103,7 +103,7 @@ public final class PaymentIntake {
         return RegistrationResult.catchingRejection(() -> {
             try {
                 return writeRejectingHistoryConflicts(
-                        sql -> new RegistrationResult.Registered(insert(sql, payment, history)));
+                        tx -> new RegistrationResult.Registered(insert(tx, payment, history)));
             } catch (DuplicateKeyException duplicate) {
                 Payment stored =
                         findUpdatable(payment).orElseThrow(() -> duplicate).payment();
@@ -114,9 +114,9 @@ public final class PaymentIntake {
 
     private RegistrationResult registerAgain(Payment stored, Payment payment, @Nullable DeclaredHistory history) {
         try {
-            return writeRejectingHistoryConflicts(sql -> {
+            return writeRejectingHistoryConflicts(tx -> {
                 LockedPayment locked =
-                        LockedPayment.lockExisting(sql, stored.caller().value(), stored.paymentId());
+                        LockedPayment.lockExisting(tx, stored.caller().value(), stored.paymentId());
                 addSecondIdIfNew(locked, payment);
                 correctFieldsFromFile(locked, payment);
                 return new RegistrationResult.AlreadyRegistered(update(locked, payment, history));
@@ -176,7 +176,7 @@ public final class PaymentIntake {
         locked.clearFieldsFromFile();
     }
 
-    private RegistrationResult writeRejectingHistoryConflicts(Function<DSLContext, RegistrationResult> work) {
+    private RegistrationResult writeRejectingHistoryConflicts(Function<Tx, RegistrationResult> work) {
         try {
             return transactions.write(work);
         } catch (DuplicateKeyException duplicate) {
@@ -191,9 +191,9 @@ public final class PaymentIntake {
         }
     }
 
-    private static StoredPayment insert(DSLContext sql, Payment payment, @Nullable DeclaredHistory history) {
-        StoredPayment stored = LockedPayment.insert(sql, payment, FieldsFromFile.NONE);
-        return history == null ? stored : update(lock(sql, payment), payment, history);
+    private static StoredPayment insert(Tx tx, Payment payment, @Nullable DeclaredHistory history) {
+        StoredPayment stored = LockedPayment.insert(tx, payment, FieldsFromFile.NONE);
+        return history == null ? stored : update(lock(tx, payment), payment, history);
     }
 
     private static StoredPayment update(LockedPayment locked, Payment payment, @Nullable DeclaredHistory history) {
@@ -212,7 +212,7 @@ public final class PaymentIntake {
     /** Whether all of these refunds are already stored, so that there is no need to verify them with the provider again. */
     public boolean areEarlierRefundsStored(Payment stored, List<EarlierRefund> refunds) {
         return refunds.isEmpty()
-                || transactions.read(sql -> EarlierRefundImporter.areImported(lock(sql, stored), refunds));
+                || transactions.read(tx -> EarlierRefundImporter.areImported(lock(tx, stored), refunds));
     }
 
     /** Throws a {@link RejectedException} if {@code payment_id} or {@code provider_payment_id} is registered for another payment. */
@@ -273,7 +273,7 @@ public final class PaymentIntake {
         return RegistrationResult.catchingRejection(() -> {
             try {
                 return transactions.write(
-                        sql -> new RegistrationResult.AlreadyRegistered(correct(lock(sql, corrected), corrected)));
+                        tx -> new RegistrationResult.AlreadyRegistered(correct(lock(tx, corrected), corrected)));
             } catch (DuplicateKeyException duplicate) {
                 requireProviderIdNotTaken(payments, corrected);
                 throw duplicate;
@@ -323,7 +323,7 @@ public final class PaymentIntake {
     private static void auditCorrection(LockedPayment locked, String detail) {
         Payment payment = PaymentTables.toPayment(locked.row());
         OperatorActions.record(
-                locked.sql,
+                locked.tx,
                 new OperatorActions.Action(
                         "caller " + payment.caller(),
                         OperatorActions.Kind.CORRECT_PAYMENT,
@@ -397,19 +397,19 @@ public final class PaymentIntake {
 
     private static Stream<LockedRefund> lockRefunds(LockedPayment locked, Condition which) {
         return locked
-                .sql
+                .tx
                 .select(REFUND_JOBS.ID)
                 .from(REFUND_JOBS.forceIndex("ix_refund_jobs_payment"))
                 .where(PaymentTables.refundsOf(locked.row()), which)
                 .fetch(REFUND_JOBS.ID)
                 .stream()
-                .map(id -> LockedRefund.lock(locked.sql, id));
+                .map(id -> LockedRefund.lock(locked.tx, id));
     }
 
-    private static LockedPayment lock(DSLContext sql, Payment payment) {
+    private static LockedPayment lock(Tx tx, Payment payment) {
         String caller = payment.caller().value();
         LockedPayment locked =
-                LockedPayment.lock(sql, caller, PaymentTables.storedId(sql, caller, payment.paymentId()));
+                LockedPayment.lock(tx, caller, PaymentTables.storedId(tx, caller, payment.paymentId()));
         if (locked == null) {
             throw new RejectedException(
                     RejectionCode.PAYMENT_UNKNOWN,

@@ -1,4 +1,6 @@
 package dev.refundfence.engine.intake;
+import dev.refundfence.engine.db.Tx;
+import dev.refundfence.engine.types.ProviderDirectory;
 
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.books.Disputes;
@@ -38,7 +40,6 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -53,18 +54,17 @@ public final class RefundIntake {
     private static final Logger LOG = LoggerFactory.getLogger(RefundIntake.class);
 
     private final Transactions transactions;
-    private final Function<String, @Nullable ProviderContract> contracts;
+    private final ProviderDirectory providers;
     private final DailyLimits limits;
     private final RefundWriter writer;
 
     /**
-     * @param contracts looks up a provider's contract by name, and returns null if the provider is not configured
      * @param approvalAbove see {@link ApprovalRules}
      * @param singleOperatorLimits how much operators may refund without an approval
      */
     public RefundIntake(
             Transactions transactions,
-            Function<String, @Nullable ProviderContract> contracts,
+            ProviderDirectory providers,
             DailyLimits limits,
             Map<String, Long> approvalAbove,
             SingleOperatorLimits singleOperatorLimits,
@@ -72,7 +72,7 @@ public final class RefundIntake {
         this(
                 transactions,
                 new RefundWriter(
-                        contracts,
+                        providers,
                         limits,
                         new ApprovalRules(approvalAbove),
                         singleOperatorLimits,
@@ -82,7 +82,7 @@ public final class RefundIntake {
 
     private RefundIntake(Transactions transactions, RefundWriter writer) {
         this.transactions = transactions;
-        this.contracts = writer.contracts();
+        this.providers = writer.providers();
         this.limits = writer.limits();
         this.writer = writer;
     }
@@ -135,16 +135,16 @@ public final class RefundIntake {
 
     /** Rejects a request whose payment could not be registered or read. If the same request is stored already, returns that instead. */
     public IntakeResult reject(ValidRefundRequest request, Rejected rejection) {
-        IntakeResult result = transactions.read(sql -> {
-            IntakeResult stored = Replays.replayIfStored(sql, request);
+        IntakeResult result = transactions.read(tx -> {
+            IntakeResult stored = Replays.replayIfStored(tx, request);
             // A key conflict is not reported: the stored refund may be the same request, with the payment under another
             // ID.
             if (stored == null || stored instanceof Conflict) {
                 return rejection;
             }
-            return specifiesDifferentSeller(sql, request)
+            return specifiesDifferentSeller(tx, request)
                     ? RejectionMessages.conflict(
-                            Objects.requireNonNull(Jobs.find(sql, request.key())), "specifies a different seller")
+                            Objects.requireNonNull(Jobs.find(tx, request.key())), "specifies a different seller")
                     : stored;
         });
         return recordResult(request, result);
@@ -154,26 +154,26 @@ public final class RefundIntake {
      * Whether the request specifies a different seller than the payment has. False if the payment was corrected, because the original
      * request may have specified the previous seller.
      */
-    private static boolean specifiesDifferentSeller(DSLContext sql, ValidRefundRequest request) {
+    private static boolean specifiesDifferentSeller(Tx tx, ValidRefundRequest request) {
         String seller = request.payment() == null
                 ? null
                 : request.payment().providerRef().seller();
         PaymentsRecord payment = seller == null
                 ? null
-                : PaymentTables.findByEitherId(sql, request.key().caller().value(), request.paymentId());
+                : PaymentTables.findByEitherId(tx, request.key().caller().value(), request.paymentId());
         return payment != null && payment.getIdCorrectedAt() == null && !Objects.equals(seller, payment.getSeller());
     }
 
     public boolean exists(RefundKey key) {
-        return transactions.read(sql -> Jobs.find(sql, key) != null);
+        return transactions.read(tx -> Jobs.find(tx, key) != null);
     }
 
     private IntakeResult recordResult(ValidRefundRequest request, IntakeResult result) {
         if (result instanceof Conflict conflict) {
             // The caller has reused a key, and may ignore our response. The customer may then never be paid.
             LOG.warn("operation_key_conflict: refund {} was rejected: {}", request.key(), conflict.message());
-            transactions.write(sql -> ConflictingRequests.record(
-                    sql,
+            transactions.write(tx -> ConflictingRequests.record(
+                    tx,
                     request.key(),
                     request.paymentId(),
                     request.all() ? null : request.amount(),
@@ -196,15 +196,15 @@ public final class RefundIntake {
      * <p>This saves an ordinary refund two transactions: the read that decides whether to refresh the payment, and a separate commit for
      * {@code alongside}. It decides and writes exactly as {@link #accept} does.
      */
-    public @Nullable Accepted tryToAccept(ValidRefundRequest request, Consumer<DSLContext> alongside) {
+    public @Nullable Accepted tryToAccept(ValidRefundRequest request, Consumer<Tx> alongside) {
         if (request.all()) {
             return null;
         }
         Optional<Accepted> result;
         try {
-            result = transactions.run(sql -> {
-                alongside.accept(sql);
-                LockedPayment payment = lockPayment(sql, request);
+            result = transactions.run(tx -> {
+                alongside.accept(tx);
+                LockedPayment payment = lockPayment(tx, request);
                 // The provider may have captured more since the registration, so the slow path checks with it before
                 // rejecting the request.
                 if (payment == null
@@ -214,7 +214,7 @@ public final class RefundIntake {
                     return TransactionResult.rollBack(Optional.<Accepted>empty());
                 }
                 IntakeResult stored =
-                        store(sql, payment, request, Requester.SHOP).value();
+                        store(tx, payment, request, Requester.SHOP).value();
                 return stored instanceof Accepted accepted
                         ? TransactionResult.commit(Optional.of(accepted))
                         : TransactionResult.rollBack(Optional.<Accepted>empty());
@@ -235,20 +235,20 @@ public final class RefundIntake {
      * @throws DuplicateKeyException if a refund of another payment takes the key concurrently
      */
     public IntakeResult acceptPreviewed(
-            DSLContext sql, ValidRefundRequest request, Requester requester, long seenMinor) {
-        LockedPayment payment = lockPayment(sql, request);
+            Tx tx, ValidRefundRequest request, Requester requester, long seenMinor) {
+        LockedPayment payment = lockPayment(tx, request);
         IntakeResult result = Objects.requireNonNullElseGet(
-                Replays.replayIfStored(sql, request),
+                Replays.replayIfStored(tx, request),
                 () -> payment == null
-                        ? RejectionMessages.unknownPayment(sql, request)
+                        ? RejectionMessages.unknownPayment(tx, request)
                         : storePreviewed(payment, request, requester, seenMinor));
-        Transactions.reportAfterCommit(sql, new MetricEvent.RefundRequested(result));
+        tx.reportAfterCommit(new MetricEvent.RefundRequested(result));
         return result;
     }
 
     private IntakeResult storePreviewed(
             LockedPayment payment, ValidRefundRequest request, Requester requester, long seenMinor) {
-        boolean isAlreadySent = findAlreadySentMinor(payment.sql, payment.row(), request.key()) != null;
+        boolean isAlreadySent = findAlreadySentMinor(payment.tx, payment.row(), request.key()) != null;
         BalanceCheck check = isAlreadySent
                 ? BalanceCheck.alreadySent(request)
                 : AcceptanceRules.checkAmount(request, balance(payment));
@@ -271,11 +271,11 @@ public final class RefundIntake {
         Balance balance = balance(
                 payment,
                 () -> transactions.read(
-                        sql -> provisionalDeductions(sql, payment, PaymentTables.readBooks(sql, payment))));
+                        tx -> provisionalDeductions(tx, payment, PaymentTables.readBooks(tx, payment))));
         RejectionCode balanceError =
                 AcceptanceRules.balanceRejection(earlierMinor + request.amount().minor(), balance);
         boolean fits = balanceError == null
-                || transactions.read(sql -> findAlreadySentMinor(sql, payment, request.key()) != null);
+                || transactions.read(tx -> findAlreadySentMinor(tx, payment, request.key()) != null);
         return switch (decide(payment, BalanceCheck.of(request, fits ? null : balanceError))) {
             case Decision.Accept accept -> null;
             case Decision.DoesNotFit tooMuch -> RejectionMessages.lineDoesNotFit(tooMuch.code(), payment, earlierMinor);
@@ -288,13 +288,13 @@ public final class RefundIntake {
      */
     public long remainingBalanceMinor(PaymentsRecord payment) {
         return Disputes.isDisputed(payment)
-                ? transactions.read(sql -> remainingBalanceMinor(sql, payment, PaymentTables.readBooks(sql, payment)))
+                ? transactions.read(tx -> remainingBalanceMinor(tx, payment, PaymentTables.readBooks(tx, payment)))
                 : StoredPayment.of(payment).refundableMinor();
     }
 
-    private static long remainingBalanceMinor(DSLContext sql, PaymentsRecord payment, PaymentBooks books) {
+    private static long remainingBalanceMinor(Tx tx, PaymentsRecord payment, PaymentBooks books) {
         return RemainingBalance.amountMinor(
-                books, Disputes.isDisputed(payment), Disputes.openChargebacksMinor(sql, payment, books));
+                books, Disputes.isDisputed(payment), Disputes.openChargebacksMinor(tx, payment, books));
     }
 
     /** Whether refunding this much more of the payment would need an operator's approval. The payment need not be registered yet. */
@@ -302,12 +302,12 @@ public final class RefundIntake {
         return writer.exceedsApprovalThreshold(
                 payment,
                 amountMinor,
-                () -> transactions.read(sql -> PaymentTables.sumNeedingNoApprovalMinor(sql, payment)));
+                () -> transactions.read(tx -> PaymentTables.sumNeedingNoApprovalMinor(tx, payment)));
     }
 
     /** Returns the stored result if this exact request is stored; otherwise logs and returns {@code rejection}. Stores nothing. */
     public IntakeResult rejectUnlessStored(ValidRefundRequest request, Rejected rejection) {
-        IntakeResult stored = transactions.read(sql -> Replays.replayIfStored(sql, request));
+        IntakeResult stored = transactions.read(tx -> Replays.replayIfStored(tx, request));
         if (stored != null && !(stored instanceof Conflict)) {
             return stored;
         }
@@ -324,29 +324,29 @@ public final class RefundIntake {
      * totals, a matched webhook), and predicting them would take a second copy of {@link RefundWriter}.
      */
     public IntakeResult preview(ValidRefundRequest original, String operator) {
-        return transactions.run(sql -> {
-            ValidRefundRequest request = Replays.withStoredPaymentId(sql, original);
-            LockedPayment payment = lockPayment(sql, request);
-            IntakeResult stored = Replays.replayIfStored(sql, request);
+        return transactions.run(tx -> {
+            ValidRefundRequest request = Replays.withStoredPaymentId(tx, original);
+            LockedPayment payment = lockPayment(tx, request);
+            IntakeResult stored = Replays.replayIfStored(tx, request);
             return TransactionResult.rollBack(
                     stored != null
                             ? stored
-                            : store(sql, payment, request, new Requester.Operator(operator))
+                            : store(tx, payment, request, new Requester.Operator(operator))
                                     .value());
         });
     }
 
     /** Null if the request's payment is not registered. */
-    private static @Nullable LockedPayment lockPayment(DSLContext sql, ValidRefundRequest request) {
-        return LockedPayment.lock(sql, request.key().caller().value(), request.paymentId());
+    private static @Nullable LockedPayment lockPayment(Tx tx, ValidRefundRequest request) {
+        return LockedPayment.lock(tx, request.key().caller().value(), request.paymentId());
     }
 
     private IntakeResult storeOrReplay(ValidRefundRequest request, Requester requester) {
         try {
-            return transactions.run(sql -> store(sql, lockPayment(sql, request), request, requester));
+            return transactions.run(tx -> store(tx, lockPayment(tx, request), request, requester));
         } catch (DuplicateKeyException taken) {
             // The key belongs to a declared earlier refund, or two late requests have raced for one tombstone.
-            IntakeResult result = transactions.read(sql -> Replays.replayIfStored(sql, request));
+            IntakeResult result = transactions.read(tx -> Replays.replayIfStored(tx, request));
             if (result == null) {
                 throw taken;
             }
@@ -355,7 +355,7 @@ public final class RefundIntake {
     }
 
     private static Balance balance(LockedPayment payment) {
-        return balance(payment.row(), () -> provisionalDeductions(payment.sql, payment.row(), payment.books()));
+        return balance(payment.row(), () -> provisionalDeductions(payment.tx, payment.row(), payment.books()));
     }
 
     private static Balance balance(PaymentsRecord row, Supplier<ProvisionalDeductions> provisional) {
@@ -370,14 +370,14 @@ public final class RefundIntake {
     }
 
     private static ProvisionalDeductions provisionalDeductions(
-            DSLContext sql, PaymentsRecord payment, PaymentBooks books) {
+            Tx tx, PaymentsRecord payment, PaymentBooks books) {
         // Example: a refund of 80.00 is in review, because the provider can refund only 55.00. A request for
         // those 55.00 keeps its key free, and fits once the first refund is cancelled.
         return new ProvisionalDeductions(
                 books.exceedsProviderLimit()
                         ? books.requireComplete().reservedUnsentMinor()
-                        : PaymentTables.sumAwaitingApprovalMinor(sql, payment),
-                books.balance().reported() + Disputes.openChargebacksMinor(sql, payment, books));
+                        : PaymentTables.sumAwaitingApprovalMinor(tx, payment),
+                books.balance().reported() + Disputes.openChargebacksMinor(tx, payment, books));
     }
 
     /**
@@ -387,16 +387,16 @@ public final class RefundIntake {
      * <p>For example, a payment of 100.00 is refunded in full, and the database is then restored from a backup. The webhook arrives, and
      * the caller retries the request. The balance is zero, but responding "failed" would tell the caller that the customer is unpaid.
      */
-    private @Nullable Long findAlreadySentMinor(DSLContext sql, PaymentsRecord payment, RefundKey key) {
-        ProviderContract contract = contracts.apply(payment.getProvider());
+    private @Nullable Long findAlreadySentMinor(Tx tx, PaymentsRecord payment, RefundKey key) {
+        ProviderContract contract = providers.contract(payment.getProvider());
         return contract == null
                 ? null
                 : OrphanMatcher.findUnmatchedRefundMinor(
-                        sql, payment, contract.key().keyOf(key));
+                        tx, payment, contract.key().keyOf(key));
     }
 
     private BalanceCheck checkBalance(LockedPayment payment, ValidRefundRequest request) {
-        Long alreadySentMinor = findAlreadySentMinor(payment.sql, payment.row(), request.key());
+        Long alreadySentMinor = findAlreadySentMinor(payment.tx, payment.row(), request.key());
         if (alreadySentMinor != null) {
             return BalanceCheck.alreadySent(request.all() ? request.asAll(alreadySentMinor) : request);
         }
@@ -405,14 +405,14 @@ public final class RefundIntake {
                         request,
                         balance(payment),
                         payment::books,
-                        books -> remainingBalanceMinor(payment.sql, payment.row(), books))
+                        books -> remainingBalanceMinor(payment.tx, payment.row(), books))
                 : AcceptanceRules.checkAmount(request, balance(payment));
     }
 
     private Decision decide(PaymentsRecord payment, BalanceCheck check) {
         return AcceptanceRules.decide(
                 check,
-                RequestValidation.firstError(check.request(), payment, contracts.apply(payment.getProvider())),
+                RequestValidation.firstError(check.request(), payment, providers.contract(payment.getProvider())),
                 () -> limits.rejectIfAmountExceedsLimit(check.request()));
     }
 
@@ -422,9 +422,9 @@ public final class RefundIntake {
      * @param payment null if it is not registered
      */
     private TransactionResult<IntakeResult> store(
-            DSLContext sql, @Nullable LockedPayment payment, ValidRefundRequest original, Requester requester) {
+            Tx tx, @Nullable LockedPayment payment, ValidRefundRequest original, Requester requester) {
         if (payment == null) {
-            return rejectWithoutStoring(sql, original, RejectionMessages.unknownPayment(sql, original));
+            return rejectWithoutStoring(tx, original, RejectionMessages.unknownPayment(tx, original));
         }
 
         return switch (decide(payment.row(), checkBalance(payment, original))) {
@@ -434,19 +434,19 @@ public final class RefundIntake {
             when failed.code().isStoredAsFailedRefund() -> writer.storeFailed(payment, failed, requester);
             case Decision.DoesNotFit undecided ->
                 rejectWithoutStoring(
-                        sql,
+                        tx,
                         undecided.request(),
                         RejectionMessages.balanceUndecided(
                                 undecided.request(),
                                 StoredPayment.of(payment.row()).refundableMinor()));
-            case Decision.Reject reject -> rejectWithoutStoring(sql, reject.request(), reject.rejection());
+            case Decision.Reject reject -> rejectWithoutStoring(tx, reject.request(), reject.rejection());
         };
     }
 
     /** If the key is stored already, returns that refund's result or the key conflict instead of the rejection. */
     private static TransactionResult<IntakeResult> rejectWithoutStoring(
-            DSLContext sql, ValidRefundRequest request, Rejected rejection) {
-        return TransactionResult.rollBack(Objects.requireNonNullElse(Replays.replayIfStored(sql, request), rejection));
+            Tx tx, ValidRefundRequest request, Rejected rejection) {
+        return TransactionResult.rollBack(Objects.requireNonNullElse(Replays.replayIfStored(tx, request), rejection));
     }
 
     /**

@@ -55,7 +55,7 @@ public record RefundRequests(RefundIntake intake, Payments payments, Registratio
 
     private IntakeResult acceptForRegisteredPayment(ValidRefundRequest original, Requester requester) {
         IntakeResult.Accepted accepted =
-                requester instanceof Requester.Shop ? intake.tryToAccept(original, sql -> {}) : null;
+                requester instanceof Requester.Shop ? intake.tryToAccept(original, tx -> {}) : null;
         if (accepted != null) {
             return accepted;
         }

@@ -1,4 +1,6 @@
 package dev.refundfence.engine.intake;
+import dev.refundfence.engine.db.Tx;
+import dev.refundfence.engine.types.ProviderDirectory;
 
 import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.books.Disputes;
@@ -39,7 +41,6 @@ import java.time.Instant;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
-import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -51,7 +52,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param madeFrom the inbox item from which an operator makes the refund; null if there is none
  */
 record RefundWriter(
-        Function<String, @Nullable ProviderContract> contracts,
+        ProviderDirectory providers,
         DailyLimits limits,
         ApprovalRules approvals,
         SingleOperatorLimits singleOperatorLimits,
@@ -59,15 +60,15 @@ record RefundWriter(
         @Nullable UnpaidItem madeFrom) {
 
     RefundWriter with(WorkflowStart other) {
-        return new RefundWriter(contracts, limits, approvals, singleOperatorLimits, other, madeFrom);
+        return new RefundWriter(providers, limits, approvals, singleOperatorLimits, other, madeFrom);
     }
 
     RefundWriter with(SingleOperatorLimits other) {
-        return new RefundWriter(contracts, limits, approvals, other, workflowStart, madeFrom);
+        return new RefundWriter(providers, limits, approvals, other, workflowStart, madeFrom);
     }
 
     RefundWriter with(UnpaidItem item) {
-        return new RefundWriter(contracts, limits, approvals, singleOperatorLimits, workflowStart, item);
+        return new RefundWriter(providers, limits, approvals, singleOperatorLimits, workflowStart, item);
     }
 
     /**
@@ -79,7 +80,7 @@ record RefundWriter(
             LockedPayment payment, Decision.Accept decision, Requester requester, LongSupplier seenMinor) {
         ValidRefundRequest request = decision.request();
         RefundJobsRecord row = newRow(request, payment, requester);
-        if (!OperationKeys.tryToTake(payment.sql, request.key())) {
+        if (!OperationKeys.tryToTake(payment.tx, request.key())) {
             return resultForTakenKey(payment, row, request);
         }
 
@@ -107,7 +108,7 @@ record RefundWriter(
         } else if (Disputes.isDisputed(payment.row())) {
             Holds.holdNewRefund(row, HoldReason.DISPUTED);
         } else if (requester instanceof Requester.Shop && !decision.isAlreadySent()) {
-            scheduleWorkflow(payment.sql, row, payment.row());
+            scheduleWorkflow(payment.tx, row, payment.row());
         }
 
         Transitions.insert(payment, row, TransitionCause.ACCEPTED);
@@ -116,7 +117,7 @@ record RefundWriter(
         }
         RefundStatus status = Jobs.status(row, row.getCreatedAt());
         if (decision.isAlreadySent()) {
-            LockedRefund refund = LockedRefund.lock(payment.sql, row.getId());
+            LockedRefund refund = LockedRefund.lock(payment.tx, row.getId());
             OrphanMatcher.matchByProviderKey(refund);
             status = refund.status();
         }
@@ -125,7 +126,7 @@ record RefundWriter(
         // approves cannot use up a caller's daily limit.
         Rejected overLimit = requester instanceof Requester.Operator && approval == Approval.AWAITED
                 ? null
-                : limits.tryAddToDailyTotal(payment.sql, request, row.getCreatedAt());
+                : limits.tryAddToDailyTotal(payment.tx, request, row.getCreatedAt());
         return overLimit == null
                 ? TransactionResult.commit(new Accepted(status, row.getProviderKey(), row.getCreatedAt()))
                 : TransactionResult.rollBack(overLimit);
@@ -135,7 +136,7 @@ record RefundWriter(
     TransactionResult<IntakeResult> storeFailed(
             LockedPayment payment, Decision.DoesNotFit decision, Requester requester) {
         RefundJobsRecord row = newRow(decision.request(), payment, requester);
-        if (!OperationKeys.tryToTake(payment.sql, decision.request().key())) {
+        if (!OperationKeys.tryToTake(payment.tx, decision.request().key())) {
             return resultForTakenKey(payment, row, decision.request());
         }
 
@@ -157,16 +158,16 @@ record RefundWriter(
      */
     private static TransactionResult<IntakeResult> resultForTakenKey(
             LockedPayment payment, RefundJobsRecord row, ValidRefundRequest request) {
-        IntakeResult repeat = Replays.replayIfStored(payment.sql, request);
+        IntakeResult repeat = Replays.replayIfStored(payment.tx, request);
         if (repeat != null) {
             return TransactionResult.rollBack(repeat);
         }
 
         row.setTakenOver(
-                RejectedRequests.isTakenOver(payment.sql, request.key(), row.getPaymentId(), row.getAmountMinor()));
+                RejectedRequests.isTakenOver(payment.tx, request.key(), row.getPaymentId(), row.getAmountMinor()));
         Transitions.insert(payment, row, TransitionCause.CANCELLED);
         // If this key was paid by a send that the database has since lost, operators get a case.
-        LockedRefund refund = LockedRefund.lock(payment.sql, row.getId());
+        LockedRefund refund = LockedRefund.lock(payment.tx, row.getId());
         OrphanMatcher.matchByProviderKey(refund);
         return TransactionResult.commit(new AlreadyAccepted(refund.status()));
     }
@@ -198,7 +199,7 @@ record RefundWriter(
                 () -> exceedsApprovalThreshold(
                         payment.row(),
                         row.getAmountMinor(),
-                        () -> PaymentTables.sumNeedingNoApprovalMinor(payment.sql, payment.row())));
+                        () -> PaymentTables.sumNeedingNoApprovalMinor(payment.tx, payment.row())));
     }
 
     boolean exceedsApprovalThreshold(PaymentsRecord payment, long amountMinor, LongSupplier withoutApprovalMinor) {
@@ -216,21 +217,21 @@ record RefundWriter(
             OperatorActions.Kind kind,
             @Nullable String detail) {
         OperatorActions.record(
-                payment.sql,
+                payment.tx,
                 new OperatorActions.Action(
                         operator, kind, OperatorActions.ActionTarget.refund(row), detail, row.getReason()));
     }
 
-    private void scheduleWorkflow(DSLContext sql, RefundJobsRecord row, PaymentsRecord payment) {
+    private void scheduleWorkflow(Tx tx, RefundJobsRecord row, PaymentsRecord payment) {
         switch (workflowStart) {
             case WorkflowStart.Queued() -> {}
             case WorkflowStart.AlreadyRunning() -> RefundSchedule.leaveNewRefundToItsWorkflow(row);
-            case WorkflowStart.AtOnce atOnce -> startIfNothingWaits(sql, row, payment, atOnce);
+            case WorkflowStart.AtOnce atOnce -> startIfNothingWaits(tx, row, payment, atOnce);
         }
     }
 
     private static void startIfNothingWaits(
-            DSLContext sql, RefundJobsRecord row, PaymentsRecord payment, WorkflowStart.AtOnce atOnce) {
+            Tx tx, RefundJobsRecord row, PaymentsRecord payment, WorkflowStart.AtOnce atOnce) {
         // If the payment has another open refund, use the queue. Only the dispatcher limits how many refunds of one
         // payment run concurrently.
         if (payment.getReservedMinor() > 0) {
@@ -239,15 +240,15 @@ record RefundWriter(
         Permits permits =
                 atOnce.admissions().tryAdmitNewRefund(row, payment.getRefundedMinor() + payment.getExternalMinor() > 0);
         if (permits != null) {
-            Transactions.afterCommit(sql, () -> atOnce.start().accept(Jobs.workflowRequest(row)));
+            tx.afterCommit(() -> atOnce.start().accept(Jobs.workflowRequest(row)));
             // A repeated request rolls back, and must return the share of the rate limit that it has reserved.
-            Transactions.afterRollback(sql, () -> atOnce.admissions().returnPermits(permits));
+            tx.afterRollback(() -> atOnce.admissions().returnPermits(permits));
         }
     }
 
     private RefundJobsRecord newRow(ValidRefundRequest request, LockedPayment payment, Requester requester) {
         ProviderContract contract =
-                Objects.requireNonNull(contracts.apply(payment.row().getProvider()));
+                Objects.requireNonNull(providers.contract(payment.row().getProvider()));
         RefundJobsRecord row = newRow(request, payment, contract);
         row.setRequestedBy(requester.operatorName());
         row.setBatchId(requester instanceof Requester.Batch batch ? batch.id() : null);

@@ -71,15 +71,15 @@ public final class Registrations {
     private final OperatorActions auditLog;
     private final Map<String, Semaphore> callSlotsByProvider = new ConcurrentHashMap<>();
 
-    public Registrations(Transactions transactions, Providers providers) {
+    public Registrations(Transactions transactions, Providers providers, Payments payments, PaymentIntake intake, ProviderControls controls, PaymentReader reader, PaymentReadQuota readQuota, OperatorActions auditLog) {
         this.transactions = transactions;
-        this.payments = new Payments(transactions);
-        this.intake = new PaymentIntake(transactions);
+        this.payments = payments;
+        this.intake = intake;
         this.providers = providers;
-        this.controls = new ProviderControls(transactions);
-        this.reader = new PaymentReader(providers, new EvidenceInbox(transactions));
-        this.readQuota = new PaymentReadQuota(transactions);
-        this.auditLog = new OperatorActions(transactions);
+        this.controls = controls;
+        this.reader = reader;
+        this.readQuota = readQuota;
+        this.auditLog = auditLog;
     }
 
     /** Registers the payment under the request's ID. If it is already registered, updates it: see {@link PaymentIntake#register}. */

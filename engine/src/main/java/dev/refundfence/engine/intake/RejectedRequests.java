@@ -1,4 +1,5 @@
 package dev.refundfence.engine.intake;
+import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.CONFLICTING_REQUESTS;
 import static dev.refundfence.engine.schema.Tables.OPERATION_KEYS;
@@ -44,7 +45,6 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jooq.Condition;
-import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jooq.Record;
 import org.jooq.Record2;
@@ -211,8 +211,8 @@ public final class RejectedRequests {
         row.setCode(rejection.code().word());
         row.setMessage(OperatorText.oneLine(rejection.message()));
 
-        return transactions.run(sql -> {
-            var takenKey = sql.select(REFUND_JOBS.ID)
+        return transactions.run(tx -> {
+            var takenKey = tx.select(REFUND_JOBS.ID)
                     .from(OPERATION_KEYS)
                     .leftJoin(REFUND_JOBS)
                     .on(
@@ -225,42 +225,42 @@ public final class RejectedRequests {
             if (takenKey != null) {
                 return takenKey.value1() == null
                         ? TransactionResult.rollBack(
-                                isTakenOver(sql, key, row.getPaymentId(), row.getAmountMinor())
+                                isTakenOver(tx, key, row.getPaymentId(), row.getAmountMinor())
                                         ? KEY_TAKEN_OVER
                                         : KEY_CANCELLED)
-                        : recordIfConflict(sql, key, row, rejection);
+                        : recordIfConflict(tx, key, row, rejection);
             }
             // A listed request always gets its latest code. Otherwise it could seem to wait, although it is rejected.
-            if (!hasRoomFor(sql, row) && !sql.fetchExists(REJECTED_REQUESTS, hasKeyOf(row))) {
+            if (!hasRoomFor(tx, row) && !tx.fetchExists(REJECTED_REQUESTS, hasKeyOf(row))) {
                 LOG.warn(
                         "{}: request {} was rejected, and was not recorded because the list of rejected requests is full",
                         row.getCode(),
                         key);
                 return TransactionResult.rollBack(rejection);
             }
-            insertOrUpdate(sql, row);
+            insertOrUpdate(tx, row);
             return TransactionResult.commit(rejection);
         });
     }
 
     /** Whether this key's tombstone comes from an operator who dismissed its request, or made a refund from it. */
-    static boolean isTakenOver(DSLContext sql, RefundKey tombstone) {
-        return wasDismissed(sql, tombstone, OPERATOR_ACTIONS.DETAIL.isDistinctFrom(CONFLICT));
+    static boolean isTakenOver(Tx tx, RefundKey tombstone) {
+        return wasDismissed(tx, tombstone, OPERATOR_ACTIONS.DETAIL.isDistinctFrom(CONFLICT));
     }
 
-    /** Like {@link #isTakenOver(DSLContext, RefundKey)}, but also true if operators handled this very request while it was a conflict. */
+    /** Like {@link #isTakenOver(Tx, RefundKey)}, but also true if operators handled this very request while it was a conflict. */
     static boolean isTakenOver(
-            DSLContext sql, RefundKey tombstone, @Nullable String paymentId, @Nullable Long amountMinor) {
+            Tx tx, RefundKey tombstone, @Nullable String paymentId, @Nullable Long amountMinor) {
         Condition isThisRequest = OPERATOR_ACTIONS
                 .PAYMENT_ID
                 .eq(paymentId)
                 .and(OPERATOR_ACTIONS.AMOUNT_MINOR.isNull().or(OPERATOR_ACTIONS.AMOUNT_MINOR.eq(amountMinor)));
         return wasDismissed(
-                sql, tombstone, OPERATOR_ACTIONS.DETAIL.isDistinctFrom(CONFLICT).or(isThisRequest));
+                tx, tombstone, OPERATOR_ACTIONS.DETAIL.isDistinctFrom(CONFLICT).or(isThisRequest));
     }
 
-    private static boolean wasDismissed(DSLContext sql, RefundKey key, Condition which) {
-        return sql.fetchExists(DSL.selectOne()
+    private static boolean wasDismissed(Tx tx, RefundKey key, Condition which) {
+        return tx.fetchExists(DSL.selectOne()
                 .from(OPERATOR_ACTIONS.forceIndex("ix_operator_actions_refund"))
                 .where(OPERATOR_ACTIONS.OPERATION_KEY.eq(key.operationKey().value()), which)
                 .and(OPERATOR_ACTIONS.CALLER.eq(key.caller().value()))
@@ -275,16 +275,16 @@ public final class RejectedRequests {
      */
     public void recordConflict(ValidRefundRequest request, Conflict conflict) {
         LOG.warn("operation_key_conflict: refund {} was rejected: {}", request.key(), conflict.message());
-        transactions.write(sql -> ConflictingRequests.record(
-                sql, request.key(), request.paymentId(), request.all() ? null : request.amount(), conflict.message()));
+        transactions.write(tx -> ConflictingRequests.record(
+                tx, request.key(), request.paymentId(), request.all() ? null : request.amount(), conflict.message()));
     }
 
     private static TransactionResult<Rejected> recordIfConflict(
-            DSLContext sql, RefundKey key, RejectedRequestsRecord row, Rejected rejection) {
-        RefundJobsRecord stored = Objects.requireNonNull(Jobs.find(sql, key));
+            Tx tx, RefundKey key, RejectedRequestsRecord row, Rejected rejection) {
+        RefundJobsRecord stored = Objects.requireNonNull(Jobs.find(tx, key));
         Money amount = amount(row);
         boolean isOtherPayment = row.getPaymentId() != null
-                && !PaymentTables.storedId(sql, row.getCaller(), row.getPaymentId())
+                && !PaymentTables.storedId(tx, row.getCaller(), row.getPaymentId())
                         .equals(stored.getPaymentId());
         boolean isOtherAmount = amount != null && !amount.equals(Jobs.amount(stored));
         // With these codes, the key's refund is this very request.
@@ -293,7 +293,7 @@ public final class RejectedRequests {
         }
         String difference = isOtherPayment ? "has a different payment ID" : "is for " + amount;
         ConflictingRequests.record(
-                sql,
+                tx,
                 key,
                 row.getPaymentId(),
                 amount,
@@ -307,14 +307,14 @@ public final class RejectedRequests {
                 : new Money(row.getAmountMinor(), Objects.requireNonNull(row.getCurrency()));
     }
 
-    private static void insertOrUpdate(DSLContext sql, RejectedRequestsRecord row) {
-        var insert = sql.insertInto(REJECTED_REQUESTS)
+    private static void insertOrUpdate(Tx tx, RejectedRequestsRecord row) {
+        var insert = tx.insertInto(REJECTED_REQUESTS)
                 .set(row)
                 .set(REJECTED_REQUESTS.FIRST_REJECTED_AT, DatabaseClock.NOW)
                 .set(REJECTED_REQUESTS.LAST_REJECTED_AT, DatabaseClock.NOW);
-        boolean isRepeat = Inserts.orUpdate(sql, insert, REJECTED_REQUESTS.LAST_REJECTED_AT, DatabaseClock.NOW) == 2;
+        boolean isRepeat = Inserts.orUpdate(tx, insert, REJECTED_REQUESTS.LAST_REJECTED_AT, DatabaseClock.NOW) == 2;
         if (isRepeat) {
-            sql.update(REJECTED_REQUESTS).set(row).where(hasKeyOf(row)).execute();
+            tx.update(REJECTED_REQUESTS).set(row).where(hasKeyOf(row)).execute();
         }
     }
 
@@ -325,10 +325,10 @@ public final class RejectedRequests {
                 .and(REJECTED_REQUESTS.OPERATION_KEY.eq(row.getOperationKey()));
     }
 
-    private static boolean hasRoomFor(DSLContext sql, RejectedRequestsRecord row) {
+    private static boolean hasRoomFor(Tx tx, RejectedRequestsRecord row) {
         Condition isSamePayment =
                 row.getPaymentId() == null ? DSL.falseCondition() : REJECTED_REQUESTS.PAYMENT_ID.eq(row.getPaymentId());
-        Record2<Integer, Integer> others = sql.select(DSL.count(), DSL.count(DSL.when(isSamePayment, 1)))
+        Record2<Integer, Integer> others = tx.select(DSL.count(), DSL.count(DSL.when(isSamePayment, 1)))
                 .from(REJECTED_REQUESTS)
                 .where(
                         REJECTED_REQUESTS.CALLER.eq(row.getCaller()),
@@ -358,7 +358,7 @@ public final class RejectedRequests {
                 .where(VisibleCallers.condition(REJECTED_REQUESTS.CALLER))
                 .groupBy(REJECTED_REQUESTS.CALLER, REJECTED_REQUESTS.CODE, REJECTED_REQUESTS.PAYMENT_ID)
                 .asTable("by_payment");
-        return transactions.read(sql -> sql.select(
+        return transactions.read(tx -> tx.select(
                         caller, code, DSL.sum(requests), DSL.min(anyKey), DSL.min(since), DSL.max(ofPayment))
                 .from(byPayment)
                 .groupBy(caller, code)
@@ -378,7 +378,7 @@ public final class RejectedRequests {
                 equalsUnlessEmpty(REJECTED_REQUESTS.CALLER, caller),
                 equalsUnlessEmpty(REJECTED_REQUESTS.CODE, code),
                 equalsUnlessEmpty(REJECTED_REQUESTS.OPERATION_KEY, operationKey));
-        return transactions.read(sql -> fetch(sql, filter, offset));
+        return transactions.read(tx -> fetch(tx, filter, offset));
     }
 
     private static Condition equalsUnlessEmpty(Field<String> column, String value) {
@@ -388,7 +388,7 @@ public final class RejectedRequests {
     /** Returns the requests that refer to a payment by any of its IDs. */
     public List<RejectedRequest> ofPayment(String caller, Collection<String> paymentIds) {
         Condition filter = REJECTED_REQUESTS.CALLER.eq(caller).and(REJECTED_REQUESTS.PAYMENT_ID.in(paymentIds));
-        return transactions.read(sql -> fetch(sql, filter, 0));
+        return transactions.read(tx -> fetch(tx, filter, 0));
     }
 
     /**
@@ -398,7 +398,7 @@ public final class RejectedRequests {
     public List<RejectedRequest> search(String text) {
         Condition filter =
                 matches(REJECTED_REQUESTS.OPERATION_KEY, text).or(matches(REJECTED_REQUESTS.PAYMENT_ID, text));
-        return transactions.read(sql -> fetch(sql, filter, 0));
+        return transactions.read(tx -> fetch(tx, filter, 0));
     }
 
     private static Condition matches(Field<String> id, String text) {
@@ -409,20 +409,20 @@ public final class RejectedRequests {
     /** The listed request; null if there is none. */
     public @Nullable RejectedRequest find(Caller caller, UnpaidItem item) {
         return transactions
-                .read(sql -> Optional.ofNullable(find(sql, caller, item)))
+                .read(tx -> Optional.ofNullable(find(tx, caller, item)))
                 .orElse(null);
     }
 
-    static @Nullable RejectedRequest find(DSLContext sql, Caller caller, UnpaidItem item) {
+    static @Nullable RejectedRequest find(Tx tx, Caller caller, UnpaidItem item) {
         Condition isItem = DSL.and(
                 REJECTED_REQUESTS.CALLER.eq(caller.value()),
                 REJECTED_REQUESTS.OPERATION_KEY.eq(item.key().value()),
                 REQUEST_HASH.eq(item instanceof UnpaidItem.Conflict conflict ? conflict.requestHash() : ""));
-        return fetch(sql, isItem, 0).stream().findAny().orElse(null);
+        return fetch(tx, isItem, 0).stream().findAny().orElse(null);
     }
 
-    private static List<RejectedRequest> fetch(DSLContext sql, Condition filter, int offset) {
-        Result<Record> rows = sql.select(REJECTED_REQUESTS.fields())
+    private static List<RejectedRequest> fetch(Tx tx, Condition filter, int offset) {
+        Result<Record> rows = tx.select(REJECTED_REQUESTS.fields())
                 .select(REQUEST_HASH)
                 .from(LISTED)
                 .where(VisibleCallers.condition(REJECTED_REQUESTS.CALLER), filter)
@@ -435,7 +435,7 @@ public final class RejectedRequests {
                 .fetch();
         Map<String, Map<String, PaymentsRecord>> payments = new HashMap<>();
         rows.intoGroups(REJECTED_REQUESTS.CALLER, REJECTED_REQUESTS.PAYMENT_ID)
-                .forEach((caller, ids) -> payments.put(caller, findPayments(sql, caller, ids)));
+                .forEach((caller, ids) -> payments.put(caller, findPayments(tx, caller, ids)));
         return rows.map(selected -> {
             RejectedRequestsRecord row = selected.into(REJECTED_REQUESTS);
             PaymentsRecord payment =
@@ -457,9 +457,9 @@ public final class RejectedRequests {
     }
 
     /** The registered payments among these, under each of their IDs. */
-    private static Map<String, PaymentsRecord> findPayments(DSLContext sql, String caller, List<String> ids) {
+    private static Map<String, PaymentsRecord> findPayments(Tx tx, String caller, List<String> ids) {
         Map<String, PaymentsRecord> byId = new HashMap<>();
-        for (PaymentsRecord payment : sql.selectFrom(PAYMENTS)
+        for (PaymentsRecord payment : tx.selectFrom(PAYMENTS)
                 .where(PAYMENTS.CALLER.eq(caller), PAYMENTS.PAYMENT_ID.in(ids))
                 .unionAll(DSL.selectFrom(PAYMENTS).where(PaymentTables.hasSecondId(caller, ids)))
                 .fetch()) {
@@ -475,25 +475,25 @@ public final class RejectedRequests {
      * @return false, with nothing changed, if the conflict is not listed
      */
     public boolean dismissConflict(Caller caller, UnpaidItem.Conflict conflict, String operator, String reason) {
-        return transactions.write(sql -> {
-            RejectedRequest request = find(sql, caller, conflict);
-            return request != null && tryToDismiss(sql, request, operator, reason);
+        return transactions.write(tx -> {
+            RejectedRequest request = find(tx, caller, conflict);
+            return request != null && tryToDismiss(tx, request, operator, reason);
         });
     }
 
     /** Returns false, with nothing changed, if the request has just left the inbox. */
-    static boolean tryToDismiss(DSLContext sql, RejectedRequest request, String operator, String reason) {
+    static boolean tryToDismiss(Tx tx, RejectedRequest request, String operator, String reason) {
         boolean isDismissed = switch (request.item()) {
             case UnpaidItem.OfKey(OperationKey key) ->
-                OperationKeys.tryToTake(sql, new RefundKey(new Caller(request.caller()), key));
+                OperationKeys.tryToTake(tx, new RefundKey(new Caller(request.caller()), key));
             case UnpaidItem.Conflict(OperationKey key, String hash) ->
-                ConflictingRequests.close(sql, request.caller(), key.value(), hash);
+                ConflictingRequests.close(tx, request.caller(), key.value(), hash);
         };
         if (isDismissed) {
             var target =
                     new ActionTarget(request.caller(), request.operationKey(), request.paymentId(), request.amount());
             OperatorActions.record(
-                    sql, new Action(operator, OperatorActions.Kind.DISMISS_REQUEST, target, request.code(), reason));
+                    tx, new Action(operator, OperatorActions.Kind.DISMISS_REQUEST, target, request.code(), reason));
         }
         return isDismissed;
     }
@@ -504,20 +504,20 @@ public final class RejectedRequests {
      */
     public void deleteResolved() {
         Map<String, List<String>> keysByCaller =
-                transactions.read(sql -> sql.select(REJECTED_REQUESTS.CALLER, REJECTED_REQUESTS.OPERATION_KEY)
+                transactions.read(tx -> tx.select(REJECTED_REQUESTS.CALLER, REJECTED_REQUESTS.OPERATION_KEY)
                         .from(REJECTED_REQUESTS)
                         .straightJoin(OPERATION_KEYS)
                         .on(HAS_SAME_KEY)
                         .limit(MAX_PER_CODE)
                         .fetchGroups(REJECTED_REQUESTS.CALLER, REJECTED_REQUESTS.OPERATION_KEY));
-        keysByCaller.forEach((caller, keys) -> transactions.write(sql -> sql.deleteFrom(REJECTED_REQUESTS)
+        keysByCaller.forEach((caller, keys) -> transactions.write(tx -> tx.deleteFrom(REJECTED_REQUESTS)
                 .where(REJECTED_REQUESTS.CALLER.eq(caller), REJECTED_REQUESTS.OPERATION_KEY.in(keys))
                 .execute()));
         var repeats = new ArrayList<>(transactions.read(ConflictingRequests::findRepeats));
         repeats.addAll(transactions.read(ConflictingRequests::findAcceptedSince));
         for (var repeat : repeats) {
-            transactions.write(sql -> ConflictingRequests.close(
-                    sql, repeat.getCaller(), repeat.getOperationKey(), repeat.getRequestHash()));
+            transactions.write(tx -> ConflictingRequests.close(
+                    tx, repeat.getCaller(), repeat.getOperationKey(), repeat.getRequestHash()));
         }
     }
 }

@@ -1,4 +1,5 @@
 package dev.refundfence.engine.intake;
+import dev.refundfence.engine.db.Tx;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.books.LockedPayment;
@@ -13,7 +14,6 @@ import dev.refundfence.refund.IntakeResult.Rejected;
 import dev.refundfence.refund.RejectionCode;
 import dev.refundfence.refund.ValidRefundRequest;
 import java.util.List;
-import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
 /** Builds the error messages for rejected refund requests. They never include a refund's reason or metadata, so they are safe to log. */
@@ -25,8 +25,8 @@ public final class RejectionMessages {
 
     private RejectionMessages() {}
 
-    static Rejected unknownPayment(DSLContext sql, ValidRefundRequest request) {
-        String ownId = Payments.findOwnId(sql, request.key().caller(), request.paymentId());
+    static Rejected unknownPayment(Tx tx, ValidRefundRequest request) {
+        String ownId = Payments.findOwnId(tx, request.key().caller(), request.paymentId());
         return new Rejected(
                 RejectionCode.PAYMENT_UNKNOWN,
                 "payment_id: caller " + request.key().caller() + " has no payment " + request.paymentId()

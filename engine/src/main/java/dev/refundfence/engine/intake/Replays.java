@@ -1,4 +1,5 @@
 package dev.refundfence.engine.intake;
+import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
@@ -12,7 +13,6 @@ import dev.refundfence.refund.IntakeResult;
 import dev.refundfence.refund.IntakeResult.AlreadyAccepted;
 import dev.refundfence.refund.RejectionCode;
 import dev.refundfence.refund.ValidRefundRequest;
-import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the result for a request whose operation key already belongs to a stored refund. */
@@ -21,13 +21,13 @@ public final class Replays {
     private Replays() {}
 
     /** The stored result or a key conflict; null if no refund has this key. */
-    static @Nullable IntakeResult replayIfStored(DSLContext sql, ValidRefundRequest request) {
-        RefundJobsRecord stored = Jobs.find(sql, request.key());
+    static @Nullable IntakeResult replayIfStored(Tx tx, ValidRefundRequest request) {
+        RefundJobsRecord stored = Jobs.find(tx, request.key());
         if (stored == null) {
             return null;
         }
         boolean hasStoredId = stored.getPaymentId().equals(request.paymentId());
-        return resultForStoredKey(sql, stored, hasStoredId ? request : withStoredPaymentId(sql, request));
+        return resultForStoredKey(tx, stored, hasStoredId ? request : withStoredPaymentId(tx, request));
     }
 
     /**
@@ -42,17 +42,17 @@ public final class Replays {
     }
 
     private static IntakeResult resultForStoredKey(
-            DSLContext sql, RefundJobsRecord stored, ValidRefundRequest request) {
+            Tx tx, RefundJobsRecord stored, ValidRefundRequest request) {
         if (!isRepeatOf(stored, request)) {
             return RejectionMessages.conflict(stored, request);
         }
         if (!stored.getRejected()) {
-            return new AlreadyAccepted(Jobs.status(stored, DatabaseClock.read(sql)));
+            return new AlreadyAccepted(Jobs.status(stored, DatabaseClock.read(tx)));
         }
         if (RejectionCode.of(stored.getFailureCode()) == RejectionCode.BALANCE_CHANGED) {
             return RejectionMessages.balanceChangedEarlier();
         }
-        Long leftMinor = sql.select(Transitions.refundableMinorAtRejection())
+        Long leftMinor = tx.select(Transitions.refundableMinorAtRejection())
                 .from(REFUND_JOBS)
                 .where(REFUND_JOBS.ID.eq(stored.getId()))
                 .fetchSingle()
@@ -61,8 +61,8 @@ public final class Replays {
     }
 
     /** Replaces a payment's second ID by the ID under which it is stored. */
-    static ValidRefundRequest withStoredPaymentId(DSLContext sql, ValidRefundRequest request) {
+    static ValidRefundRequest withStoredPaymentId(Tx tx, ValidRefundRequest request) {
         return request.withPaymentId(
-                PaymentTables.storedId(sql, request.key().caller().value(), request.paymentId()));
+                PaymentTables.storedId(tx, request.key().caller().value(), request.paymentId()));
     }
 }

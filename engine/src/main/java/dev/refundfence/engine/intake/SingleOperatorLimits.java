@@ -1,4 +1,5 @@
 package dev.refundfence.engine.intake;
+import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.ACTS_ALONE;
 import static dev.refundfence.engine.schema.Tables.DAILY_TOTALS_ALONE;
@@ -15,7 +16,6 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
-import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,20 +45,20 @@ public record SingleOperatorLimits(Map<String, Long> perPayment, Map<String, Lon
      *
      * @return a function that returns the allowance of any of these payments without further queries
      */
-    public Function<PaymentsRecord, SingleOperatorAllowance> allowances(DSLContext sql, List<PaymentsRecord> payments) {
+    public Function<PaymentsRecord, SingleOperatorAllowance> allowances(Tx tx, List<PaymentsRecord> payments) {
         return perPayment.isEmpty() || payments.isEmpty()
                 ? any -> NOTHING
-                : allowances(sql, payments, DatabaseClock.read(sql));
+                : allowances(tx, payments, DatabaseClock.read(tx));
     }
 
     private Function<PaymentsRecord, SingleOperatorAllowance> allowances(
-            DSLContext sql, List<PaymentsRecord> payments, Instant now) {
-        Map<String, Long> usedToday = sql.fetch(
+            Tx tx, List<PaymentsRecord> payments, Instant now) {
+        Map<String, Long> usedToday = tx.fetch(
                         DAILY_TOTALS_ALONE,
                         DAILY_TOTALS_ALONE.CURRENCY.in(perDay.keySet()),
                         DAILY_TOTALS_ALONE.UTC_DAY.eq(dayOf(now)))
                 .intoMap(DAILY_TOTALS_ALONE.CURRENCY, DAILY_TOTALS_ALONE.TOTAL_MINOR);
-        List<ActsAloneRecord> acts = sql.fetch(
+        List<ActsAloneRecord> acts = tx.fetch(
                 ACTS_ALONE,
                 ACTS_ALONE.PROVIDER_PAYMENT_ID.in(payments.stream()
                         .map(PaymentsRecord::getProviderPaymentId)
@@ -86,23 +86,23 @@ public record SingleOperatorLimits(Map<String, Long> perPayment, Map<String, Lon
      * @param amountMinor a positive amount in the payment's currency
      */
     public boolean tryToCount(LockedPayment locked, @Nullable String operationKey, long amountMinor) {
-        DSLContext sql = locked.sql;
+        Tx tx = locked.tx;
         PaymentsRecord payment = locked.row();
         Instant now = locked.lockedAt;
         if (amountMinor > perPayment.getOrDefault(payment.getCurrency(), 0L)) {
             return false;
         }
-        lockTodaysTotal(sql, payment, now);
+        lockTodaysTotal(tx, payment, now);
         SingleOperatorAllowance allowance =
-                allowances(sql, List.of(payment), now).apply(payment);
+                allowances(tx, List.of(payment), now).apply(payment);
         if (amountMinor > allowance.leftMinor(locked.allBooks(), operationKey)) {
             return false;
         }
-        sql.update(DAILY_TOTALS_ALONE)
+        tx.update(DAILY_TOTALS_ALONE)
                 .set(DAILY_TOTALS_ALONE.TOTAL_MINOR, DAILY_TOTALS_ALONE.TOTAL_MINOR.plus(amountMinor))
                 .where(DAILY_TOTALS_ALONE.CURRENCY.eq(payment.getCurrency()), DAILY_TOTALS_ALONE.UTC_DAY.eq(dayOf(now)))
                 .execute();
-        sql.insertInto(ACTS_ALONE)
+        tx.insertInto(ACTS_ALONE)
                 .set(ACTS_ALONE.PROVIDER, payment.getProvider())
                 .set(ACTS_ALONE.PROVIDER_ACCOUNT, payment.getProviderAccount())
                 .set(ACTS_ALONE.PROVIDER_PAYMENT_ID, payment.getProviderPaymentId())
@@ -113,13 +113,13 @@ public record SingleOperatorLimits(Map<String, Long> perPayment, Map<String, Lon
         return true;
     }
 
-    private static void lockTodaysTotal(DSLContext sql, PaymentsRecord payment, Instant now) {
-        var insert = sql.insertInto(DAILY_TOTALS_ALONE)
+    private static void lockTodaysTotal(Tx tx, PaymentsRecord payment, Instant now) {
+        var insert = tx.insertInto(DAILY_TOTALS_ALONE)
                 .set(DAILY_TOTALS_ALONE.CURRENCY, payment.getCurrency())
                 .set(DAILY_TOTALS_ALONE.UTC_DAY, dayOf(now))
                 .set(DAILY_TOTALS_ALONE.TOTAL_MINOR, 0L);
         // Plain SQL, because MariaDB rejects what jOOQ generates for MySQL.
-        sql.execute("{0} ON DUPLICATE KEY UPDATE total_minor = total_minor", insert);
+        tx.execute("{0} ON DUPLICATE KEY UPDATE total_minor = total_minor", insert);
     }
 
     private static Instant dayOf(Instant time) {

@@ -1,4 +1,5 @@
 package dev.refundfence.engine.intake;
+import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.CONFLICTING_REQUESTS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
@@ -23,7 +24,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
-import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -87,8 +87,8 @@ public final class UnpaidItems {
     }
 
     private static List<Candidate> unpaidRefunds(LockedPayment payment, RefundJobsRecord refund) {
-        DSLContext sql = payment.sql;
-        return sql.select(REFUND_JOBS.ID, REFUND_JOBS.OPERATION_KEY, REFUND_JOBS.AMOUNT_MINOR, REFUND_JOBS.REJECTED)
+        Tx tx = payment.tx;
+        return tx.select(REFUND_JOBS.ID, REFUND_JOBS.OPERATION_KEY, REFUND_JOBS.AMOUNT_MINOR, REFUND_JOBS.REJECTED)
                 .from(REFUND_JOBS.forceIndex("ix_refund_jobs_payment"))
                 .where(REFUND_JOBS.CALLER.eq(refund.getCaller()), REFUND_JOBS.PAYMENT_ID.eq(refund.getPaymentId()))
                 .and(REFUND_JOBS.SUMMED.eq(false))
@@ -99,12 +99,12 @@ public final class UnpaidItems {
                         row.value2(),
                         row.value3(),
                         row.value4() && row.value2().endsWith(SUCCESSOR_SUFFIX),
-                        () -> Jobs.markHandled(sql, row.value1())));
+                        () -> Jobs.markHandled(tx, row.value1())));
     }
 
     private static List<Candidate> conflicts(LockedPayment payment, RefundJobsRecord refund) {
-        DSLContext sql = payment.sql;
-        return sql.selectFrom(CONFLICTING_REQUESTS)
+        Tx tx = payment.tx;
+        return tx.selectFrom(CONFLICTING_REQUESTS)
                 .where(ConflictingRequests.IS_OPEN, CONFLICTING_REQUESTS.CALLER.eq(refund.getCaller()))
                 .and(CONFLICTING_REQUESTS.PAYMENT_ID.in(idsOf(payment)))
                 .and(CONFLICTING_REQUESTS.CURRENCY.eq(refund.getCurrency()))
@@ -114,7 +114,7 @@ public final class UnpaidItems {
                         Objects.requireNonNull(row.getAmountMinor()),
                         false,
                         () -> ConflictingRequests.close(
-                                sql, row.getCaller(), row.getOperationKey(), row.getRequestHash())));
+                                tx, row.getCaller(), row.getOperationKey(), row.getRequestHash())));
     }
 
     private static boolean isSuccessor(RefundJobsRecord refund, String key) {
@@ -130,22 +130,22 @@ public final class UnpaidItems {
      * @return false if the inbox has no such item about this payment, for example because a colleague has just refunded it
      */
     static boolean tryToClose(LockedPayment payment, UnpaidItem item, RefundJobsRecord refund, String operator) {
-        DSLContext sql = payment.sql;
+        Tx tx = payment.tx;
         var key = new RefundKey(new Caller(refund.getCaller()), item.key());
         String reason = "refunded as " + refund.getOperationKey();
-        RefundJobsRecord unpaid = item instanceof UnpaidItem.OfKey ? Jobs.find(sql, key) : null;
+        RefundJobsRecord unpaid = item instanceof UnpaidItem.OfKey ? Jobs.find(tx, key) : null;
         if (unpaid != null) {
-            if (!unpaid.getPaymentId().equals(refund.getPaymentId()) || !Jobs.markHandled(sql, unpaid.getId())) {
+            if (!unpaid.getPaymentId().equals(refund.getPaymentId()) || !Jobs.markHandled(tx, unpaid.getId())) {
                 return false;
             }
             OperatorActions.record(
-                    sql, new Action(operator, Kind.HANDLE_RETURN, ActionTarget.refund(unpaid), null, reason));
+                    tx, new Action(operator, Kind.HANDLE_RETURN, ActionTarget.refund(unpaid), null, reason));
             return true;
         }
-        RejectedRequest request = RejectedRequests.find(sql, key.caller(), item);
+        RejectedRequest request = RejectedRequests.find(tx, key.caller(), item);
         return request != null
                 && refund.getPaymentId().equals(request.registeredPaymentId())
-                && RejectedRequests.tryToDismiss(sql, request, operator, reason);
+                && RejectedRequests.tryToDismiss(tx, request, operator, reason);
     }
 
     private static List<String> idsOf(LockedPayment payment) {

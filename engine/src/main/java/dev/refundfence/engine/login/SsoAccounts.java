@@ -52,7 +52,7 @@ public final class SsoAccounts {
      */
     public @Nullable List<String> recordClaimsAndGetRoles(Claims claims) {
         Condition account = SSO_ACCOUNTS.ISSUER.eq(issuer).and(SSO_ACCOUNTS.SUBJECT.eq(Sha256.hex(claims.subject())));
-        SsoAccountsRecord newest = reads.read(sql -> sql.fetchOne(SSO_ACCOUNTS, account));
+        SsoAccountsRecord newest = reads.read(tx -> tx.fetchOne(SSO_ACCOUNTS, account));
         if (newest == null && claims.roles().isEmpty()) {
             return List.of();
         }
@@ -60,9 +60,9 @@ public final class SsoAccounts {
             insertWithoutRoles(claims);
         }
         if (newest == null || mergeNewerClaims(newest, claims)) {
-            newest = writes.write(sql -> {
+            newest = writes.write(tx -> {
                 SsoAccountsRecord row =
-                        sql.selectFrom(SSO_ACCOUNTS).where(account).forUpdate().fetchSingle();
+                        tx.selectFrom(SSO_ACCOUNTS).where(account).forUpdate().fetchSingle();
                 if (mergeNewerClaims(row, claims)) {
                     row.update();
                 }
@@ -75,7 +75,7 @@ public final class SsoAccounts {
     // A transaction of its own: a duplicate leaves a shared lock, and two logins that went on to update would deadlock.
     // ON DUPLICATE KEY UPDATE is no way out, because MariaDB then demands the right to update every inserted column.
     private void insertWithoutRoles(Claims claims) {
-        writes.write(sql -> sql.execute(
+        writes.write(tx -> tx.execute(
                 "INSERT IGNORE INTO sso_accounts (issuer, subject, person, roles, issued_at) VALUES (?, ?, ?, '', '1970-01-01')",
                 issuer,
                 Sha256.hex(claims.subject()),
@@ -104,7 +104,7 @@ public final class SsoAccounts {
     /** The roles of all accounts of this person, from tokens of the last week; empty if there is none. */
     public Set<String> rolesOf(String person) {
         return reads
-                .read(sql -> sql.select(SSO_ACCOUNTS.ROLES)
+                .read(tx -> tx.select(SSO_ACCOUNTS.ROLES)
                         .from(SSO_ACCOUNTS)
                         .where(SSO_ACCOUNTS.ISSUER.eq(issuer), SSO_ACCOUNTS.PERSON.eq(person))
                         .and(SSO_ACCOUNTS.ISSUED_AT.gt(DatabaseClock.nowPlus(ROLES_EXPIRE_AFTER.negated())))

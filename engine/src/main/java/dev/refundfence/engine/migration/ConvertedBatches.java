@@ -1,4 +1,5 @@
 package dev.refundfence.engine.migration;
+import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.BATCHES;
 import static dev.refundfence.engine.schema.Tables.BATCH_VERDICTS;
@@ -14,7 +15,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jooq.Condition;
-import org.jooq.DSLContext;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.DeserializationFeature;
@@ -40,22 +40,22 @@ record ConvertedBatches(Transactions transactions) {
     /** Idempotent. */
     void convertTotals() {
         transactions
-                .read(sql -> sql.select(BATCHES.ID, BATCHES.TOTALS)
+                .read(tx -> tx.select(BATCHES.ID, BATCHES.TOTALS)
                         .from(BATCHES)
                         .where(BATCHES.TOTALS.contains("\"seconds\":"))
                         .fetchMap(BATCHES.ID, BATCHES.TOTALS))
-                .forEach((id, json) -> transactions.write(sql -> {
+                .forEach((id, json) -> transactions.write(tx -> {
                     List<Total> totals = Stream.of(JSON.readValue(json, OldTotal[].class))
-                            .map(old -> convert(sql, id, old))
+                            .map(old -> convert(tx, id, old))
                             .toList();
-                    return sql.update(BATCHES)
+                    return tx.update(BATCHES)
                             .set(BATCHES.TOTALS, JSON.writeValueAsString(totals))
                             .where(BATCHES.ID.eq(id))
                             .execute();
                 }));
     }
 
-    private static Total convert(DSLContext sql, long batchId, OldTotal old) {
+    private static Total convert(Tx tx, long batchId, OldTotal old) {
         Condition isPayable = DSL.and(
                 BATCH_VERDICTS.BATCH_ID.eq(batchId),
                 BATCH_VERDICTS.PROVIDER.eq(old.provider()),
@@ -63,12 +63,12 @@ record ConvertedBatches(Transactions transactions) {
                 BATCH_VERDICTS.VERDICT.in(LineVerdict.READY, LineVerdict.NEEDS_CONFIRMATION));
         int payments = old.payments() != null
                 ? old.payments()
-                : sql.select(DSL.countDistinct(BATCH_VERDICTS.PAYMENT_ID))
+                : tx.select(DSL.countDistinct(BATCH_VERDICTS.PAYMENT_ID))
                         .from(BATCH_VERDICTS)
                         .where(isPayable)
                         .fetchSingle()
                         .value1();
-        List<WarnedLines> warned = sql.select(
+        List<WarnedLines> warned = tx.select(
                         BATCH_VERDICTS.WARNINGS, DSL.count(), DSL.sum(BATCH_VERDICTS.AMOUNT_MINOR))
                 .from(BATCH_VERDICTS)
                 .where(isPayable, BATCH_VERDICTS.WARNINGS.ne(""))

@@ -1,4 +1,5 @@
 package dev.refundfence.engine.migration;
+import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.CASES;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
@@ -16,7 +17,6 @@ import dev.refundfence.engine.types.CaseReason;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
-import org.jooq.DSLContext;
 import org.jooq.Record;
 
 /**
@@ -30,40 +30,40 @@ record ConvertedPayments(Transactions transactions, Consumer<String> progress) {
     /** Idempotent. */
     void convertAll() {
         if (transactions.read(
-                sql -> sql.fetch("SHOW TABLES LIKE 'conversion_payments'").isEmpty())) {
+                tx -> tx.fetch("SHOW TABLES LIKE 'conversion_payments'").isEmpty())) {
             return;
         }
         for (int left = countLeft(); left > 0; left = countLeft()) {
             progress.accept("converting: " + left + " payments are left");
             transactions
-                    .read(sql -> sql.fetch(
+                    .read(tx -> tx.fetch(
                             "SELECT caller, payment_id FROM conversion_payments LIMIT " + PAYMENTS_PER_PROGRESS_LINE))
                     .forEach(payment -> transactions.write(
-                            sql -> convert(sql, payment.get(0, String.class), payment.get(1, String.class))));
+                            tx -> convert(tx, payment.get(0, String.class), payment.get(1, String.class))));
         }
         for (String table : List.of("suspect_answers", "conversion_refunds", "conversion_payments")) {
-            transactions.write(sql -> sql.execute("DROP TABLE IF EXISTS " + table));
+            transactions.write(tx -> tx.execute("DROP TABLE IF EXISTS " + table));
         }
     }
 
     private int countLeft() {
-        return transactions.read(sql ->
-                sql.fetchSingle("SELECT COUNT(*) FROM conversion_payments").get(0, int.class));
+        return transactions.read(tx ->
+                tx.fetchSingle("SELECT COUNT(*) FROM conversion_payments").get(0, int.class));
     }
 
-    private static int convert(DSLContext sql, String caller, String paymentId) {
-        LockedPayment payment = LockedPayment.lockExisting(sql, caller, paymentId);
-        List<CasesRecord> oldCases = Cases.findAll(sql, payment.row());
-        sql.fetch("""
+    private static int convert(Tx tx, String caller, String paymentId) {
+        LockedPayment payment = LockedPayment.lockExisting(tx, caller, paymentId);
+        List<CasesRecord> oldCases = Cases.findAll(tx, payment.row());
+        tx.fetch("""
                 SELECT c.job_id, c.review_reason, c.cancelled_by FROM refund_jobs j JOIN conversion_refunds c ON c.job_id = j.id
-                WHERE j.caller = ? AND j.payment_id = ?""", caller, paymentId).forEach(stopped -> cancelOrAnnounceReview(sql, stopped));
+                WHERE j.caller = ? AND j.payment_id = ?""", caller, paymentId).forEach(stopped -> cancelOrAnnounceReview(tx, stopped));
 
         CompleteBooks books = payment.allBooks();
-        var seen = SeenBeforeConversion.read(sql, payment.row(), books, oldCases);
+        var seen = SeenBeforeConversion.read(tx, payment.row(), books, oldCases);
         for (Refund refund : books.refunds()) {
             long seenMinor = seen.by(refund);
             if (seenMinor != refund.seenMinor()) {
-                sql.update(REFUND_JOBS)
+                tx.update(REFUND_JOBS)
                         .set(REFUND_JOBS.SEEN_MINOR, seenMinor)
                         .where(REFUND_JOBS.ID.eq(refund.id()))
                         .execute();
@@ -71,25 +71,25 @@ record ConvertedPayments(Transactions transactions, Consumer<String> progress) {
         }
 
         payment.markForRecount();
-        payment.flush();
-        Cases.findAll(sql, payment.row()).forEach(recomputed -> inherit(sql, recomputed, oldCases));
-        return sql.execute("DELETE FROM conversion_payments WHERE caller = ? AND payment_id = ?", caller, paymentId);
+        payment.recount();
+        Cases.findAll(tx, payment.row()).forEach(recomputed -> inherit(tx, recomputed, oldCases));
+        return tx.execute("DELETE FROM conversion_payments WHERE caller = ? AND payment_id = ?", caller, paymentId);
     }
 
     /** A refund that may have been paid cannot be cancelled, and stays in the review that {@code 2-convert.sql} has put it in. */
-    private static void cancelOrAnnounceReview(DSLContext sql, Record stopped) {
-        LockedRefund refund = LockedRefund.lock(sql, stopped.get("job_id", long.class));
+    private static void cancelOrAnnounceReview(Tx tx, Record stopped) {
+        LockedRefund refund = LockedRefund.lock(tx, stopped.get("job_id", long.class));
         String cancelledBy = stopped.get("cancelled_by", String.class);
         if (cancelledBy != null && CancelRule.canCancel(refund)) {
             boolean isWithBatch = cancelledBy.equals("batch " + refund.row().getBatchId());
             CancelRule.cancel(refund, cancelledBy, isWithBatch ? "batch_cancelled" : null);
         } else if (stopped.get("review_reason") != null) {
-            OutboxWriter.publish(sql, "refund.manual_review", refund.row(), null, null, null);
+            OutboxWriter.publish(tx, "refund.manual_review", refund.row(), null, null, null);
         }
     }
 
     /** A case keeps the age of the cases that it replaces, and stays accepted if all of them were. */
-    private static void inherit(DSLContext sql, CasesRecord recomputed, List<CasesRecord> oldCases) {
+    private static void inherit(Tx tx, CasesRecord recomputed, List<CasesRecord> oldCases) {
         List<CasesRecord> replaced = oldCases.stream()
                 .filter(old -> old.getReason() == recomputed.getReason())
                 // A payment now has only one such case.
@@ -98,7 +98,7 @@ record ConvertedPayments(Transactions transactions, Consumer<String> progress) {
                                 && Objects.equals(old.getOutflowId(), recomputed.getOutflowId())))
                 .toList();
         if (!replaced.isEmpty()) {
-            sql.update(CASES)
+            tx.update(CASES)
                     .set(CASES.ACCEPTED, replaced.stream().allMatch(CasesRecord::getAccepted))
                     .set(CASES.OPENED_AT, replaced.getFirst().getOpenedAt())
                     .where(CASES.ID.eq(recomputed.getId()))

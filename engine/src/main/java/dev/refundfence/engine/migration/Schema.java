@@ -1,4 +1,6 @@
 package dev.refundfence.engine.migration;
+import dev.refundfence.engine.types.Policy;
+import dev.refundfence.engine.Engine;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.engine.db.DatabaseLogin;
@@ -18,10 +20,10 @@ import org.jspecify.annotations.Nullable;
  * Creates or updates the tables and procedures, and grants the application's user its privileges.
  *
  * @param migrating a login that may create tables and grant privileges
- * @param duplicateThresholdPercent the application's setting, by which a conversion recomputes cases
+ * @param policy the application's settings, by which a conversion recomputes cases
  * @param progress gets a line for the operator at each step of a conversion, which can take minutes
  */
-public record Schema(DatabaseLogin migrating, int duplicateThresholdPercent, Consumer<String> progress) {
+public record Schema(DatabaseLogin migrating, Policy policy, Consumer<String> progress) {
 
     // The server releases the lock when the session ends. If our process is killed, that is only after its last
     // statement has ended.
@@ -29,9 +31,9 @@ public record Schema(DatabaseLogin migrating, int duplicateThresholdPercent, Con
             "SELECT GET_LOCK(CONCAT('refund-fence-migrate-', LEFT(SHA2(DATABASE(), 256), 32)), ?)";
     private static final int LOCK_WAIT_SECONDS = 5;
 
-    /** Runs {@link #migrate(String, List)} with the default threshold, and prints nothing. */
+    /** Runs {@link #migrate(String, List)} with the default settings, and prints nothing. */
     public static void migrate(DatabaseLogin migrating, @Nullable String applicationUser, List<String> hosts) {
-        new Schema(migrating, Transactions.DEFAULT_DUPLICATE_THRESHOLD_PERCENT, _ -> {})
+        new Schema(migrating, Policy.DEFAULT, _ -> {})
                 .migrate(applicationUser, hosts);
     }
 
@@ -104,7 +106,7 @@ public record Schema(DatabaseLogin migrating, int duplicateThresholdPercent, Con
 
     private void finishConversion(DSLContext sql, Privileges privileges) {
         try (HikariDataSource pool = Databases.forReports(migrating)) {
-            var transactions = new Transactions(pool, _ -> {}, duplicateThresholdPercent);
+            var transactions = Engine.transactions(pool, policy);
             new ConvertedBatches(transactions).convertTotals();
             new ConvertedPayments(transactions, progress).convertAll();
         }

@@ -1,4 +1,5 @@
 package dev.refundfence.engine.migration;
+import dev.refundfence.engine.db.Tx;
 
 import dev.refundfence.engine.books.rules.CompleteBooks;
 import dev.refundfence.engine.books.rules.DuplicateRule.ExternalMoney;
@@ -13,7 +14,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
-import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,8 +30,8 @@ record SeenBeforeConversion(CompleteBooks books, List<Answer> bothOwed, List<Cas
             @Nullable Long otherRefundId) {}
 
     static SeenBeforeConversion read(
-            DSLContext sql, PaymentsRecord payment, CompleteBooks books, List<CasesRecord> oldCases) {
-        List<Answer> answers = sql.fetch(
+            Tx tx, PaymentsRecord payment, CompleteBooks books, List<CasesRecord> oldCases) {
+        List<Answer> answers = tx.fetch(
                         "SELECT job_id, outflow_id, other_job_id FROM suspect_answers WHERE caller = ? AND payment_id = ? AND NOT paid",
                         payment.getCaller(),
                         payment.getPaymentId())

@@ -1,4 +1,5 @@
 package dev.refundfence.engine.recovery;
+import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.RECOVERY_STATE;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
@@ -16,7 +17,6 @@ import dev.refundfence.refund.RefundState;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
-import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,15 +42,15 @@ public final class DataLossDetector {
     /** Checks the server's identity and this instance's latest commits. Call it at startup, and then every few seconds. */
     public synchronized void checkDatabase() {
         try {
-            knownDataLossAt = transactions.write(sql -> {
-                boolean hasAllCommits = transactions.recentCommits().verifyAndWriteHeartbeat(sql);
-                RecoveryStateRecord state = sql.fetchSingle(RECOVERY_STATE);
+            knownDataLossAt = transactions.write(tx -> {
+                boolean hasAllCommits = transactions.recentCommits().verifyAndWriteHeartbeat(tx);
+                RecoveryStateRecord state = tx.fetchSingle(RECOVERY_STATE);
                 Instant dataLossAt = Objects.requireNonNullElse(state.getLastDataLossAt(), Instant.EPOCH);
                 // An instance that was cut off during a whole recovery must not start another for the same loss.
                 if (!hasAllCommits && !dataLossAt.isAfter(knownDataLossAt)) {
-                    turnOn(sql, RecoveryCause.COMMIT_MISSING, null);
+                    turnOn(tx, RecoveryCause.COMMIT_MISSING, null);
                 }
-                checkServer(sql, state);
+                checkServer(tx, state);
                 return dataLossAt;
             });
             hasLastCheckSucceeded = true;
@@ -65,9 +65,9 @@ public final class DataLossDetector {
         return hasLastCheckSucceeded;
     }
 
-    private static void checkServer(DSLContext sql, RecoveryStateRecord known) {
-        String server = sql.fetchValue(RecoveryMode.SERVER);
-        String group = ReplicationGroup.read(sql).id();
+    private static void checkServer(Tx tx, RecoveryStateRecord known) {
+        String server = tx.fetchValue(RecoveryMode.SERVER);
+        String group = ReplicationGroup.read(tx).id();
         boolean isSameServer = server.equals(known.getServer());
         if (isSameServer && Objects.equals(group, known.getServerGroup())) {
             return;
@@ -76,11 +76,11 @@ public final class DataLossDetector {
         boolean isElection = group != null && group.equals(known.getServerGroup());
         if (!isSameServer && !isNewDatabase && !isElection) {
             turnOn(
-                    sql,
+                    tx,
                     RecoveryCause.SERVER_CHANGED,
                     "the server ID changed from " + known.getServer() + " to " + server);
         }
-        sql.update(RECOVERY_STATE)
+        tx.update(RECOVERY_STATE)
                 .set(RECOVERY_STATE.SERVER, server)
                 .set(RECOVERY_STATE.SERVER_GROUP, group)
                 .execute();
@@ -92,12 +92,12 @@ public final class DataLossDetector {
      * @param results of the newest workflows that have completed since {@link Recovery.Status#lastDataLossAt}
      */
     public void checkWorkflowResults(List<WorkflowResult> results) {
-        transactions.write(sql -> {
+        transactions.write(tx -> {
             results.stream()
-                    .filter(result -> !isInHistory(sql, result))
+                    .filter(result -> !isInHistory(tx, result))
                     .findFirst()
                     .ifPresent(missing -> turnOn(
-                            sql,
+                            tx,
                             RecoveryCause.RESULT_MISSING,
                             "the workflow of refund " + missing.key() + " returned the state "
                                     + missing.state().word()));
@@ -105,27 +105,25 @@ public final class DataLossDetector {
         });
     }
 
-    private static boolean isInHistory(DSLContext sql, WorkflowResult result) {
-        return sql.fetchExists(
+    private static boolean isInHistory(Tx tx, WorkflowResult result) {
+        return tx.fetchExists(
                 REFUND_JOBS.join(REFUND_TRANSITIONS).on(REFUND_TRANSITIONS.JOB_ID.eq(REFUND_JOBS.ID)),
                 Jobs.hasKey(result.key()),
                 REFUND_TRANSITIONS.TO_STATE.eq(result.state()));
     }
 
     /** If recovery mode is already on, only a proof of data loss replaces its cause. */
-    private static void turnOn(DSLContext sql, RecoveryCause cause, @Nullable String detail) {
-        RecoveryStateRecord state = sql.selectFrom(RECOVERY_STATE).forUpdate().fetchSingle();
+    private static void turnOn(Tx tx, RecoveryCause cause, @Nullable String detail) {
+        RecoveryStateRecord state = tx.selectFrom(RECOVERY_STATE).forUpdate().fetchSingle();
         RecoveryCause current = state.getCause();
         if (current != null && (current.provesDataLoss() || !cause.provesDataLoss())) {
             return;
         }
         state.setCause(cause);
         state.setDetail(detail);
-        state.setChangedAt(DatabaseClock.read(sql));
+        state.setChangedAt(DatabaseClock.read(tx));
         state.update();
-        Transactions.afterCommit(
-                sql,
-                () -> LOG.error(
+        tx.afterCommit(() -> LOG.error(
                         "recovery_mode: no refunds are being sent because {}. Run 'refunds recovery status' for the next step",
                         cause.text()));
     }

@@ -1,4 +1,5 @@
 package dev.refundfence.engine.recovery;
+import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.RECOVERY_STATE;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
@@ -20,7 +21,6 @@ import dev.refundfence.refund.RefundState;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
-import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -66,34 +66,34 @@ public record Recovery(Transactions transactions, DataLossDetector detector, Set
     }
 
     public Status status() {
-        RecoveryStateRecord state = transactions.read(sql -> sql.fetchSingle(RECOVERY_STATE));
+        RecoveryStateRecord state = transactions.read(tx -> tx.fetchSingle(RECOVERY_STATE));
         return new Status(state.getCause(), state.getDetail(), state.getChangedAt(), state.getLastDataLossAt());
     }
 
     /** Turns recovery mode on, for a loss that the checks cannot see. Rejected if it is already on. */
     public void start(AuditInfo by) {
-        transactions.write(sql -> {
-            RecoveryStateRecord state = lockState(sql);
+        transactions.write(tx -> {
+            RecoveryStateRecord state = lockState(tx);
             if (state.getCause() != null) {
                 throw new RejectedException("recovery mode is already on, because "
                         + state.getCause().text());
             }
-            audit(sql, Kind.START_RECOVERY, null, by);
-            return setCause(sql, state, RecoveryCause.OPERATOR, by.reason());
+            audit(tx, Kind.START_RECOVERY, null, by);
+            return setCause(tx, state, RecoveryCause.OPERATOR, by.reason());
         });
     }
 
     /** Ends recovery mode after a planned move, and sending resumes. Rejected if it is off, or if a check has found that data is missing. */
     public void endWithNothingLost(AuditInfo by) {
         detector.checkDatabase();
-        transactions.write(sql -> {
-            RecoveryStateRecord state = lockStateAndRequireOn(sql);
+        transactions.write(tx -> {
+            RecoveryStateRecord state = lockStateAndRequireOn(tx);
             if (state.getCause().provesDataLoss()) {
                 throw new RejectedException("data was lost: " + state.getCause().text()
                         + ". End recovery mode with the outcome data_lost (--data-lost) instead");
             }
-            audit(sql, Kind.END_RECOVERY, "nothing was lost", by);
-            return setCause(sql, state, null, null);
+            audit(tx, Kind.END_RECOVERY, "nothing was lost", by);
+            return setCause(tx, state, null, null);
         });
     }
 
@@ -106,35 +106,35 @@ public record Recovery(Transactions transactions, DataLossDetector detector, Set
      */
     public int endWithDataLoss(AuditInfo by) {
         detector.checkDatabase();
-        transactions.write(sql -> {
-            RecoveryStateRecord state = lockStateAndRequireOn(sql);
-            audit(sql, Kind.END_RECOVERY, "data may be lost", by);
-            providers.forEach(provider -> pause(sql, provider, by));
-            Batches.pauseAll(sql, by.operator(), PAUSE_REASON);
-            state.setLastDataLossAt(DatabaseClock.read(sql));
-            return setCause(sql, state, null, null);
+        transactions.write(tx -> {
+            RecoveryStateRecord state = lockStateAndRequireOn(tx);
+            audit(tx, Kind.END_RECOVERY, "data may be lost", by);
+            providers.forEach(provider -> pause(tx, provider, by));
+            Batches.pauseAll(tx, by.operator(), PAUSE_REASON);
+            state.setLastDataLossAt(DatabaseClock.read(tx));
+            return setCause(tx, state, null, null);
         });
         return moveOpenRefundsToReview();
     }
 
-    private static void pause(DSLContext sql, String provider, AuditInfo by) {
-        String earlier = ProviderControls.read(sql, provider).pauseReason();
+    private static void pause(Tx tx, String provider, AuditInfo by) {
+        String earlier = ProviderControls.read(tx, provider).pauseReason();
         String reason = earlier == null || earlier.equals(PAUSE_REASON)
                 ? PAUSE_REASON
                 : PAUSE_REASON + "; see the audit log for an earlier pause";
         ProviderControls.change(
-                sql, provider, ProviderControls.ProviderControl.Change.PAUSE, new AuditInfo(by.operator(), reason));
+                tx, provider, ProviderControls.ProviderControl.Change.PAUSE, new AuditInfo(by.operator(), reason));
     }
 
     // One transaction for each refund, because the payments of a large backlog cannot all be locked at once.
     private int moveOpenRefundsToReview() {
-        List<Long> open = transactions.read(sql -> sql.select(REFUND_JOBS.ID)
+        List<Long> open = transactions.read(tx -> tx.select(REFUND_JOBS.ID)
                 .from(REFUND_JOBS)
                 .where(REFUND_JOBS.STATE.in(RefundState.READY, RefundState.RUNNING))
                 .fetch(REFUND_JOBS.ID));
         int moved = 0;
         for (long id : open) {
-            if (transactions.write(sql -> DataLossReview.startUnlessAccepted(LockedRefund.lock(sql, id)))
+            if (transactions.write(tx -> DataLossReview.startUnlessAccepted(LockedRefund.lock(tx, id)))
                     && ++moved % REFUNDS_PER_PROGRESS_LINE == 0) {
                 LOG.info("recovery: moved {} of at most {} refunds to review", moved, open.size());
             }
@@ -142,12 +142,12 @@ public record Recovery(Transactions transactions, DataLossDetector detector, Set
         return moved;
     }
 
-    private static RecoveryStateRecord lockState(DSLContext sql) {
-        return sql.selectFrom(RECOVERY_STATE).forUpdate().fetchSingle();
+    private static RecoveryStateRecord lockState(Tx tx) {
+        return tx.selectFrom(RECOVERY_STATE).forUpdate().fetchSingle();
     }
 
-    private static RecoveryStateRecord lockStateAndRequireOn(DSLContext sql) {
-        RecoveryStateRecord state = lockState(sql);
+    private static RecoveryStateRecord lockStateAndRequireOn(Tx tx) {
+        RecoveryStateRecord state = lockState(tx);
         if (state.getCause() == null) {
             throw new RejectedException(
                     "recovery mode is not on. To report a new data loss, start recovery mode first");
@@ -156,14 +156,14 @@ public record Recovery(Transactions transactions, DataLossDetector detector, Set
     }
 
     private static int setCause(
-            DSLContext sql, RecoveryStateRecord state, @Nullable RecoveryCause cause, @Nullable String detail) {
+            Tx tx, RecoveryStateRecord state, @Nullable RecoveryCause cause, @Nullable String detail) {
         state.setCause(cause);
         state.setDetail(detail);
-        state.setChangedAt(DatabaseClock.read(sql));
+        state.setChangedAt(DatabaseClock.read(tx));
         return state.update();
     }
 
-    private static void audit(DSLContext sql, Kind kind, @Nullable String detail, AuditInfo by) {
-        OperatorActions.record(sql, new Action(by.operator(), kind, null, detail, by.reason()));
+    private static void audit(Tx tx, Kind kind, @Nullable String detail, AuditInfo by) {
+        OperatorActions.record(tx, new Action(by.operator(), kind, null, detail, by.reason()));
     }
 }

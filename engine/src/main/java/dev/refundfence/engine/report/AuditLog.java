@@ -65,7 +65,7 @@ public record AuditLog(Transactions transactions) {
     /** At most {@code limit} entries. {@code after} is null for the first page. */
     public List<Entry> page(Filter filter, @Nullable PageCursor after, int limit) {
         Field<Instant> at = OPERATOR_ACTIONS.AT;
-        return transactions.read(sql -> sql.selectFrom(OPERATOR_ACTIONS.forceIndex(chooseIndex(filter)))
+        return transactions.read(tx -> tx.selectFrom(OPERATOR_ACTIONS.forceIndex(chooseIndex(filter)))
                 .where(within(at, filter.from(), filter.until()))
                 .and(equalIfGiven(OPERATOR_ACTIONS.OPERATOR, filter.operator()))
                 .and(equalIfGiven(OPERATOR_ACTIONS.ACTION, filter.action()))

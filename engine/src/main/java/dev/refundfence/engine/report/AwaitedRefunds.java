@@ -57,7 +57,7 @@ public record AwaitedRefunds(Transactions transactions, Supplier<@Nullable Stall
         Condition isOver =
                 DSL.or(REFUND_JOBS.NEXT_RUN_AT.isNull(), REFUND_JOBS.PROVIDER_REFUND_ID.isNotNull(), isNotSentSoon);
         return transactions
-                .read(sql -> RefundQueries.selectRefund(sql)
+                .read(tx -> RefundQueries.selectRefund(tx)
                         .from(REFUND_JOBS.forceIndex("uk_refund_jobs_caller_operation_key"))
                         .where(hasAnyKey(keys), REFUND_JOBS.STATE.ne(RefundState.RUNNING), isOver)
                         .fetch(RefundQueries::toRefundWithExtras))

@@ -1,4 +1,5 @@
 package dev.refundfence.engine.report;
+import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.BATCHES;
 import static dev.refundfence.engine.schema.Tables.OUTBOX_EVENTS;
@@ -32,7 +33,6 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jooq.Condition;
-import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jooq.Records;
 import org.jooq.Table;
@@ -88,15 +88,15 @@ public record BacklogCounts(Transactions transactions) {
 
     /** Throws {@link DatabaseFailedException} if the database is unavailable. */
     public Backlog read() {
-        return transactions.read(sql -> new Backlog(
-                countOpenRefunds(sql),
-                oldestAgeByProvider(sql),
-                longestSellerWait(sql),
-                countReviewsByReason(sql),
-                aggregateHeld(sql, DSL.count().coerce(Long.class), WaitingRefunds.MAX_PER_GROUP),
-                aggregateHeld(sql, LONGEST_WAIT_SECONDS, 1),
-                rateShares(sql),
-                alerts(sql)));
+        return transactions.read(tx -> new Backlog(
+                countOpenRefunds(tx),
+                oldestAgeByProvider(tx),
+                longestSellerWait(tx),
+                countReviewsByReason(tx),
+                aggregateHeld(tx, DSL.count().coerce(Long.class), WaitingRefunds.MAX_PER_GROUP),
+                aggregateHeld(tx, LONGEST_WAIT_SECONDS, 1),
+                rateShares(tx),
+                alerts(tx)));
     }
 
     /**
@@ -123,8 +123,8 @@ public record BacklogCounts(Transactions transactions) {
      * The providers that have refunds; cheap, as it is a loose index scan. A query by state must run once for each, because the index on
      * the state starts with the provider.
      */
-    static List<String> providers(DSLContext sql) {
-        return sql.select(REFUND_JOBS.PROVIDER)
+    static List<String> providers(Tx tx) {
+        return tx.select(REFUND_JOBS.PROVIDER)
                 .from(REFUND_JOBS.forceIndex("ix_refund_jobs_provider_state"))
                 .groupBy(REFUND_JOBS.PROVIDER)
                 .fetch(REFUND_JOBS.PROVIDER);
@@ -151,7 +151,7 @@ public record BacklogCounts(Transactions transactions) {
         Field<OutcomeKind> outcome = REFUND_ATTEMPTS.OUTCOME;
         Condition isSend = REFUND_ATTEMPTS.KIND.eq(NextAction.SEND);
         Condition abandoned = outcome.isNull().and(REFUND_ATTEMPTS.ENDED_AS.isNotNull());
-        return transactions.read(sql -> sql.select(
+        return transactions.read(tx -> tx.select(
                         REFUND_JOBS.PROVIDER,
                         hoursAgo,
                         DSL.count(),
@@ -193,65 +193,65 @@ public record BacklogCounts(Transactions transactions) {
                 .on(REFUND_JOBS.ID.eq(REFUND_ATTEMPTS.JOB_ID), REFUND_ATTEMPTS.CALLED_AT.gt(start));
     }
 
-    private static List<JobCount> countOpenRefunds(DSLContext sql) {
-        return providers(sql).stream()
-                .flatMap(provider -> OPEN_STATES.stream().map(state -> countOpenRefunds(sql, provider, state)))
+    private static List<JobCount> countOpenRefunds(Tx tx) {
+        return providers(tx).stream()
+                .flatMap(provider -> OPEN_STATES.stream().map(state -> countOpenRefunds(tx, provider, state)))
                 .toList();
     }
 
-    private static JobCount countOpenRefunds(DSLContext sql, String provider, RefundState state) {
+    private static JobCount countOpenRefunds(Tx tx, String provider, RefundState state) {
         Condition these = REFUND_JOBS.PROVIDER.eq(provider).and(REFUND_JOBS.STATE.eq(state));
         return new JobCount(
                 provider,
                 state,
-                countUpTo(sql, MAX_COUNTED_JOBS, REFUND_JOBS.forceIndex("ix_refund_jobs_provider_state"), these));
+                countUpTo(tx, MAX_COUNTED_JOBS, REFUND_JOBS.forceIndex("ix_refund_jobs_provider_state"), these));
     }
 
-    private static int countUpTo(DSLContext sql, int most, Table<?> index, Condition range) {
-        return sql.fetchCount(
+    private static int countUpTo(Tx tx, int most, Table<?> index, Condition range) {
+        return tx.fetchCount(
                 DSL.selectOne().from(index).where(range).limit(most).asTable("counted"));
     }
 
-    private static Map<String, Long> oldestAgeByProvider(DSLContext sql) {
+    private static Map<String, Long> oldestAgeByProvider(Tx tx) {
         Map<String, Long> oldest = new HashMap<>();
-        providers(sql).forEach(provider -> oldest.put(provider, 0L));
+        providers(tx).forEach(provider -> oldest.put(provider, 0L));
         // The index orders refunds by the start of their present wait, not by their age. So the first 50 of each group
         // are read, and the oldest of those is taken.
         var first = WaitingRefunds.longestWaitingIds(
-                sql,
+                tx,
                 group -> group.waitsFor().equals(WaitsFor.Simple.PROVIDER)
                         || (group.waitsFor() instanceof WaitsFor.Stopped
                                 && !WaitsFor.forSeller().contains(group.waitsFor())),
                 DSL.noCondition(),
                 AGE_SAMPLE_SIZE);
-        oldest.putAll(sql.select(REFUND_JOBS.PROVIDER, OLDEST_AGE_SECONDS)
+        oldest.putAll(tx.select(REFUND_JOBS.PROVIDER, OLDEST_AGE_SECONDS)
                 .from(WaitingRefunds.joinRefunds(first))
                 .groupBy(REFUND_JOBS.PROVIDER)
                 .fetchMap(REFUND_JOBS.PROVIDER, OLDEST_AGE_SECONDS));
         return oldest;
     }
 
-    private static long longestSellerWait(DSLContext sql) {
+    private static long longestSellerWait(Tx tx) {
         var longest = WaitingRefunds.longestWaitingIds(
-                sql, group -> WaitsFor.forSeller().contains(group.waitsFor()), DSL.noCondition(), 1);
-        return sql.select(DSL.coalesce(LONGEST_WAIT_SECONDS, 0L))
+                tx, group -> WaitsFor.forSeller().contains(group.waitsFor()), DSL.noCondition(), 1);
+        return tx.select(DSL.coalesce(LONGEST_WAIT_SECONDS, 0L))
                 .from(WaitingRefunds.joinRefunds(longest))
                 .fetchSingle()
                 .value1();
     }
 
-    private static Map<String, Long> countReviewsByReason(DSLContext sql) {
-        Table<?> open = Reviews.oldestOpenReviews(sql, Set.of(), null, null);
+    private static Map<String, Long> countReviewsByReason(Tx tx) {
+        Table<?> open = Reviews.oldestOpenReviews(tx, Set.of(), null, null);
         Field<String> reason = Objects.requireNonNull(open.field("reason", String.class));
         Field<Long> count = DSL.count().coerce(Long.class);
-        return sql.select(reason, count).from(open).groupBy(reason).fetchMap(reason, count);
+        return tx.select(reason, count).from(open).groupBy(reason).fetchMap(reason, count);
     }
 
     /** Applies {@code aggregate} to the held refunds by cause, reading the {@code limit} longest held per cause and provider. */
-    private static Map<String, Long> aggregateHeld(DSLContext sql, Field<Long> aggregate, int limit) {
+    private static Map<String, Long> aggregateHeld(Tx tx, Field<Long> aggregate, int limit) {
         var held = WaitingRefunds.longestWaitingIds(
-                sql, group -> group.waitsFor() instanceof WaitsFor.Held, DSL.noCondition(), limit);
-        Map<WaitsFor, Long> byCause = sql.select(REFUND_JOBS.WAITS_FOR, aggregate)
+                tx, group -> group.waitsFor() instanceof WaitsFor.Held, DSL.noCondition(), limit);
+        Map<WaitsFor, Long> byCause = tx.select(REFUND_JOBS.WAITS_FOR, aggregate)
                 .from(WaitingRefunds.joinRefunds(held))
                 .groupBy(REFUND_JOBS.WAITS_FOR)
                 .fetchMap(REFUND_JOBS.WAITS_FOR, aggregate);
@@ -259,8 +259,8 @@ public record BacklogCounts(Transactions transactions) {
                 .collect(Collectors.toMap(HoldReason::word, hold -> byCause.getOrDefault(new WaitsFor.Held(hold), 0L)));
     }
 
-    private static Map<String, Double> rateShares(DSLContext sql) {
-        return sql.select(PROVIDER_CONTROLS.PROVIDER, PROVIDER_CONTROLS.SLOWED_UNTIL, DatabaseClock.NOW)
+    private static Map<String, Double> rateShares(Tx tx) {
+        return tx.select(PROVIDER_CONTROLS.PROVIDER, PROVIDER_CONTROLS.SLOWED_UNTIL, DatabaseClock.NOW)
                 .from(PROVIDER_CONTROLS)
                 .where(PROVIDER_CONTROLS.SLOWED_UNTIL.gt(DatabaseClock.NOW))
                 .fetchMap(
@@ -268,16 +268,16 @@ public record BacklogCounts(Transactions transactions) {
                         row -> Slowdown.restore(row.value2(), row.value3()).share());
     }
 
-    private static Alerts alerts(DSLContext sql) {
+    private static Alerts alerts(Tx tx) {
         Table<?> dead = OUTBOX_EVENTS.forceIndex("ix_outbox_events_dead");
         return new Alerts(
-                sql.fetch(PROVIDER_CONTROLS).intoMap(PROVIDER_CONTROLS.PROVIDER, PROVIDER_CONTROLS.SENDS_PAUSED),
-                Orphans.countRecent(sql),
-                countUpTo(sql, WaitingRefunds.MAX_PER_GROUP, dead, OUTBOX_EVENTS.DEAD_AT.isNotNull()),
-                sql.select(DSL.coalesce(DSL.sum(BATCHES.UNHANDLED_LINES), BigDecimal.ZERO))
+                tx.fetch(PROVIDER_CONTROLS).intoMap(PROVIDER_CONTROLS.PROVIDER, PROVIDER_CONTROLS.SENDS_PAUSED),
+                Orphans.countRecent(tx),
+                countUpTo(tx, WaitingRefunds.MAX_PER_GROUP, dead, OUTBOX_EVENTS.DEAD_AT.isNotNull()),
+                tx.select(DSL.coalesce(DSL.sum(BATCHES.UNHANDLED_LINES), BigDecimal.ZERO))
                         .from(BATCHES.forceIndex("ix_batches_unhandled"))
                         .where(BATCHES.UNHANDLED_LINES.gt(0))
                         .fetchSingle(sum -> sum.value1().longValueExact()),
-                LowBalances.listCapped(sql));
+                LowBalances.listCapped(tx));
     }
 }

@@ -29,7 +29,7 @@ public record ChatNotificationState(Transactions transactions) {
     public record Announced(Map<String, Long> sizes, long notices, boolean isQuiet) {}
 
     public Announced read() {
-        return transactions.read(sql -> sql.select(
+        return transactions.read(tx -> tx.select(
                         ANNOUNCED_ENTRIES.ENTRIES,
                         ANNOUNCED_ENTRIES.NOTICES,
                         DSL.field(ANNOUNCED_ENTRIES.QUIET_UNTIL.gt(DatabaseClock.NOW)))
@@ -45,15 +45,15 @@ public record ChatNotificationState(Transactions transactions) {
      */
     public OptionalLong startNotification(Announced seen, Duration quiet) {
         long number = seen.notices() + 1;
-        int begun = transactions.write(sql -> seen.notices() == 0
-                ? sql.insertInto(ANNOUNCED_ENTRIES)
+        int begun = transactions.write(tx -> seen.notices() == 0
+                ? tx.insertInto(ANNOUNCED_ENTRIES)
                         .set(ANNOUNCED_ENTRIES.ID, ROW)
                         .set(ANNOUNCED_ENTRIES.ENTRIES, "")
                         .set(ANNOUNCED_ENTRIES.NOTICES, number)
                         .set(ANNOUNCED_ENTRIES.QUIET_UNTIL, DatabaseClock.nowPlus(quiet))
                         .onDuplicateKeyIgnore()
                         .execute()
-                : sql.update(ANNOUNCED_ENTRIES)
+                : tx.update(ANNOUNCED_ENTRIES)
                         .set(ANNOUNCED_ENTRIES.NOTICES, number)
                         .set(ANNOUNCED_ENTRIES.QUIET_UNTIL, DatabaseClock.nowPlus(quiet))
                         .where(ANNOUNCED_ENTRIES.ID.eq(ROW), ANNOUNCED_ENTRIES.NOTICES.eq(seen.notices()))
@@ -66,7 +66,7 @@ public record ChatNotificationState(Transactions transactions) {
         String lines = sizes.entrySet().stream()
                 .map(entry -> entry.getKey() + " " + entry.getValue())
                 .collect(Collectors.joining("\n"));
-        transactions.write(sql -> sql.update(ANNOUNCED_ENTRIES)
+        transactions.write(tx -> tx.update(ANNOUNCED_ENTRIES)
                 .set(ANNOUNCED_ENTRIES.ENTRIES, lines)
                 .where(ANNOUNCED_ENTRIES.ID.eq(ROW), ANNOUNCED_ENTRIES.NOTICES.eq(notice))
                 .execute());

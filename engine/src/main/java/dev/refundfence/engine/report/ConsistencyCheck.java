@@ -1,4 +1,5 @@
 package dev.refundfence.engine.report;
+import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.CASES;
 import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
@@ -18,7 +19,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jooq.Result;
 import org.jooq.impl.DSL;
@@ -62,22 +62,22 @@ public record ConsistencyCheck(Transactions transactions) {
 
     /** How many questions about a payment's money wait for an operator. An open question is not an inconsistency. */
     public int countOpenCases() {
-        return transactions.read(sql -> sql.fetchCount(CASES, CASES.ACCEPTED.isFalse()));
+        return transactions.read(tx -> tx.fetchCount(CASES, CASES.ACCEPTED.isFalse()));
     }
 
     /** Checks the page of payments after the given one, adds its inconsistencies to {@code found}, and returns that page. */
     private List<PaymentsRecord> comparePage(String afterCaller, String afterPaymentId, List<Inconsistency> found) {
-        return transactions.read(sql -> {
+        return transactions.read(tx -> {
             // One snapshot for the page. This applies to this transaction only, and must precede its first read.
-            sql.execute("SET TRANSACTION ISOLATION LEVEL REPEATABLE READ");
-            Result<PaymentsRecord> page = sql.selectFrom(PAYMENTS)
+            tx.execute("SET TRANSACTION ISOLATION LEVEL REPEATABLE READ");
+            Result<PaymentsRecord> page = tx.selectFrom(PAYMENTS)
                     .orderBy(PAYMENTS.CALLER, PAYMENTS.PAYMENT_ID)
                     .seek(afterCaller, afterPaymentId)
                     .limit(PAYMENTS_PER_PAGE)
                     .fetch();
             page.intoGroups(PAYMENTS.CALLER).forEach((caller, payments) -> {
-                Map<String, CompleteBooks> books = PaymentTables.readBooks(sql, caller, payments);
-                Map<String, List<CasesRecord>> cases = sql.fetch(
+                Map<String, CompleteBooks> books = PaymentTables.readBooks(tx, caller, payments);
+                Map<String, List<CasesRecord>> cases = tx.fetch(
                                 CASES, CASES.CALLER.eq(caller), CASES.PAYMENT_ID.in(books.keySet()))
                         .intoGroups(CASES.PAYMENT_ID, row -> row);
                 for (PaymentsRecord payment : payments) {
@@ -122,8 +122,8 @@ public record ConsistencyCheck(Transactions transactions) {
     }
 
     /** Finds outflows whose refund is missing or belongs to another payment, or that are recorded as paid although their refund is not. */
-    private static List<Inconsistency> inconsistentOutflows(DSLContext sql) {
-        return sql.select(OUTFLOWS.JOB_ID, DSL.coalesce(OUTFLOWS.AMOUNT_MINOR, DSL.inline(0L)))
+    private static List<Inconsistency> inconsistentOutflows(Tx tx) {
+        return tx.select(OUTFLOWS.JOB_ID, DSL.coalesce(OUTFLOWS.AMOUNT_MINOR, DSL.inline(0L)))
                 .from(OUTFLOWS)
                 .leftJoin(REFUND_JOBS)
                 .on(
@@ -135,8 +135,8 @@ public record ConsistencyCheck(Transactions transactions) {
                 .fetch(row -> new Inconsistency("outflows", "refund row " + row.value1(), 0, row.value2()));
     }
 
-    private static List<Inconsistency> refundsWithMissingPaymentRow(DSLContext sql) {
-        return sql.select(REFUND_JOBS.CALLER, REFUND_JOBS.OPERATION_KEY)
+    private static List<Inconsistency> refundsWithMissingPaymentRow(Tx tx) {
+        return tx.select(REFUND_JOBS.CALLER, REFUND_JOBS.OPERATION_KEY)
                 .from(REFUND_JOBS)
                 .whereNotExists(DSL.selectOne()
                         .from(PAYMENTS)

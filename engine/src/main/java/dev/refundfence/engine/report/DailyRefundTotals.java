@@ -70,7 +70,7 @@ public record DailyRefundTotals(Transactions transactions) {
                 .when(state.in(RefundState.READY, RefundState.RUNNING), Outcome.ON_ITS_WAY.name())
                 .otherwise(Outcome.OTHER.name())
                 .as("outcome_today");
-        return transactions.read(sql -> sql.select(
+        return transactions.read(tx -> tx.select(
                         hour, outcome, REFUND_JOBS.CURRENCY, DSL.count(), DSL.sum(REFUND_JOBS.AMOUNT_MINOR))
                 .from(WaitingRefunds.joinRefunds(newest))
                 .groupBy(hour, outcome, REFUND_JOBS.CURRENCY)

@@ -1,4 +1,5 @@
 package dev.refundfence.engine.report;
+import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.OUTBOX_EVENTS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
@@ -12,7 +13,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
-import org.jooq.DSLContext;
 import org.jooq.Records;
 import org.jspecify.annotations.Nullable;
 
@@ -53,9 +53,9 @@ public record OutcomeFeed(Transactions transactions) {
      * resumes an hour before now.
      */
     public Page after(Caller caller, @Nullable String cursor) {
-        return transactions.read(sql -> {
-            Instant now = DatabaseClock.read(sql);
-            Instant lossAt = Objects.requireNonNullElse(RecoveryMode.lastDataLossAt(sql), Instant.EPOCH);
+        return transactions.read(tx -> {
+            Instant now = DatabaseClock.read(tx);
+            Instant lossAt = Objects.requireNonNullElse(RecoveryMode.lastDataLossAt(tx), Instant.EPOCH);
             String cursorPrefix = lossAt.toEpochMilli() + ".";
             var end = new PageCursor(now.minus(LAG), 0);
             PageCursor start = parse(cursor);
@@ -67,10 +67,10 @@ public record OutcomeFeed(Transactions transactions) {
                 return new Page(
                         List.of(), cursorPrefix + resumeAfterGap(start, now).text(), true, true);
             }
-            List<PageCursor> events = eventsBetween(sql, start, end.sortTime());
+            List<PageCursor> events = eventsBetween(tx, start, end.sortTime());
             boolean hasMore = events.size() == EVENTS_PER_PAGE;
             PageCursor next = hasMore ? events.getLast() : end;
-            return new Page(endedBy(sql, caller, events), cursorPrefix + next.text(), hasMore, false);
+            return new Page(endedBy(tx, caller, events), cursorPrefix + next.text(), hasMore, false);
         });
     }
 
@@ -98,27 +98,27 @@ public record OutcomeFeed(Transactions transactions) {
      * The shared lock waits for events that are inserted and not yet committed. Example: the commit of a return at 14:00 waits five minutes
      * for a replica. Without the lock, the cursor would pass 14:00 meanwhile. Only the index is locked, so deliveries are not held up.
      */
-    private static List<PageCursor> eventsBetween(DSLContext sql, PageCursor start, Instant end) {
-        var events = sql.select(OUTBOX_EVENTS.CREATED_AT, OUTBOX_EVENTS.ID)
+    private static List<PageCursor> eventsBetween(Tx tx, PageCursor start, Instant end) {
+        var events = tx.select(OUTBOX_EVENTS.CREATED_AT, OUTBOX_EVENTS.ID)
                 .from(OUTBOX_EVENTS.forceIndex("ix_outbox_events_oldest"))
                 .where(PageCursor.newerThan(start, OUTBOX_EVENTS.CREATED_AT, OUTBOX_EVENTS.ID))
                 .and(OUTBOX_EVENTS.CREATED_AT.lt(end))
                 .orderBy(OUTBOX_EVENTS.CREATED_AT, OUTBOX_EVENTS.ID)
                 .limit(EVENTS_PER_PAGE);
         // MariaDB does not support jOOQ's FOR SHARE.
-        return sql.resultQuery("{0} LOCK IN SHARE MODE", events)
+        return tx.resultQuery("{0} LOCK IN SHARE MODE", events)
                 .coerce(OUTBOX_EVENTS.CREATED_AT, OUTBOX_EVENTS.ID)
                 .fetch(Records.mapping(PageCursor::new));
     }
 
     private static List<RefundQueries.RefundWithExtras> endedBy(
-            DSLContext sql, Caller caller, List<PageCursor> events) {
-        List<Long> jobIds = sql.select(OUTBOX_EVENTS.JOB_ID)
+            Tx tx, Caller caller, List<PageCursor> events) {
+        List<Long> jobIds = tx.select(OUTBOX_EVENTS.JOB_ID)
                 .from(OUTBOX_EVENTS.forceIndex("PRIMARY"))
                 .where(OUTBOX_EVENTS.ID.in(events.stream().map(PageCursor::id).toList()))
                 .and(OUTBOX_EVENTS.TYPE.notIn("refund.accepted", "refund.manual_review"))
                 .fetch(OUTBOX_EVENTS.JOB_ID);
-        return RefundQueries.selectRefund(sql)
+        return RefundQueries.selectRefund(tx)
                 .from(REFUND_JOBS.forceIndex("PRIMARY"))
                 .where(REFUND_JOBS.ID.in(jobIds), REFUND_JOBS.CALLER.eq(caller.value()))
                 .orderBy(REFUND_JOBS.ID)

@@ -1,4 +1,5 @@
 package dev.refundfence.engine.report;
+import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.DISPUTE_REPORTS;
 import static dev.refundfence.engine.schema.Tables.PAYMENTS;
@@ -14,7 +15,6 @@ import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jooq.Records;
 import org.jooq.impl.DSL;
@@ -37,26 +37,26 @@ public record PaymentQueries(Transactions transactions) {
 
     /** See {@link PaymentTables#storedId}. */
     public String storedId(String caller, String paymentId) {
-        return transactions.read(sql -> PaymentTables.storedId(sql, caller, paymentId));
+        return transactions.read(tx -> PaymentTables.storedId(tx, caller, paymentId));
     }
 
     /** Null if this caller has no such payment. */
     public @Nullable Details details(String caller, String paymentId) {
-        return transactions.read(sql -> {
-            PaymentsRecord payment = sql.fetchOne(PAYMENTS, PaymentTables.isPayment(caller, paymentId));
+        return transactions.read(tx -> {
+            PaymentsRecord payment = tx.fetchOne(PAYMENTS, PaymentTables.isPayment(caller, paymentId));
             return payment == null
                     ? null
                     : new Details(
                             StoredPayment.of(payment),
                             payment.getCreatedAt(),
                             RefundQueries.resolutions(
-                                    sql,
+                                    tx,
                                     REVIEW_RESOLUTIONS
                                             .CALLER
                                             .eq(caller)
                                             .and(REVIEW_RESOLUTIONS.PAYMENT_ID.eq(paymentId))
                                             .and(REVIEW_RESOLUTIONS.JOB_ID.isNull())),
-                            disputes(sql, payment));
+                            disputes(tx, payment));
         });
     }
 
@@ -69,7 +69,7 @@ public record PaymentQueries(Transactions transactions) {
      */
     public List<FlaggedPayment> openDisputesWithoutRecentReport(String provider, Duration silence) {
         Field<Instant> lastReport = DSL.max(DISPUTE_REPORTS.RECEIVED_AT);
-        return transactions.read(sql -> sql.select(PAYMENTS.CALLER, PAYMENTS.PAYMENT_ID, lastReport)
+        return transactions.read(tx -> tx.select(PAYMENTS.CALLER, PAYMENTS.PAYMENT_ID, lastReport)
                 .from(PAYMENTS.forceIndex("ix_payments_disputed"))
                 .straightJoin(DISPUTE_REPORTS)
                 .on(
@@ -84,8 +84,8 @@ public record PaymentQueries(Transactions transactions) {
                 .fetch(Records.mapping(FlaggedPayment::new)));
     }
 
-    private static List<DisputeReport> disputes(DSLContext sql, PaymentsRecord payment) {
-        return sql.selectFrom(DISPUTE_REPORTS)
+    private static List<DisputeReport> disputes(Tx tx, PaymentsRecord payment) {
+        return tx.selectFrom(DISPUTE_REPORTS)
                 .where(PaymentTables.isPayment(DISPUTE_REPORTS, PaymentTables.providerRef(payment)))
                 .orderBy(DSL.coalesce(DISPUTE_REPORTS.REPORTED_AT, DISPUTE_REPORTS.RECEIVED_AT)
                         .desc())

@@ -1,4 +1,5 @@
 package dev.refundfence.engine.report;
+import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.BATCHES;
 import static dev.refundfence.engine.schema.Tables.BATCH_LINES;
@@ -37,7 +38,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jooq.Condition;
-import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jooq.Record;
 import org.jooq.SortField;
@@ -199,27 +199,27 @@ public final class PersonalDataEraser {
      *     provider's id or the lines' order number
      */
     public ErasureResult erase(String caller, String paymentId, String operator, String reason) {
-        return transactions.run(sql -> {
+        return transactions.run(tx -> {
             // The lock keeps anyone from adding a refund or an operator's decision to the payment until the commit.
-            ErasureResult result = LockedPayment.lock(sql, caller, paymentId) == null
-                    ? eraseUnregistered(sql, caller, paymentId)
-                    : eraseRegistered(sql, caller, paymentId);
+            ErasureResult result = LockedPayment.lock(tx, caller, paymentId) == null
+                    ? eraseUnregistered(tx, caller, paymentId)
+                    : eraseRegistered(tx, caller, paymentId);
             if (!(result instanceof ErasureResult.Erased)) {
                 return TransactionResult.rollBack(result);
             }
             var about = new ActionTarget(caller, null, paymentId, null);
-            OperatorActions.record(sql, new Action(operator, Kind.ERASE_PAYMENT, about, null, reason));
+            OperatorActions.record(tx, new Action(operator, Kind.ERASE_PAYMENT, about, null, reason));
             return TransactionResult.commit(result);
         });
     }
 
-    private static ErasureResult eraseRegistered(DSLContext sql, String caller, String paymentId) {
+    private static ErasureResult eraseRegistered(Tx tx, String caller, String paymentId) {
         Condition isThisPayment = paymentMatches(DSL.val(caller), DSL.val(paymentId));
-        if (sql.fetchExists(PAYMENTS, isThisPayment, PAYMENT_TEXT_IS_STILL_NEEDED)) {
+        if (tx.fetchExists(PAYMENTS, isThisPayment, PAYMENT_TEXT_IS_STILL_NEEDED)) {
             return new ErasureResult.InUse();
         }
         return eraseAll(
-                sql,
+                tx,
                 ERASABLE_TABLES.stream()
                         .flatMap(erasable -> erasable.links().stream()
                                 .map(link ->
@@ -228,7 +228,7 @@ public final class PersonalDataEraser {
     }
 
     /** A line that was withdrawn, rejected or cancelled before its turn has registered no payment, but still names its customer. */
-    private static ErasureResult eraseUnregistered(DSLContext sql, String caller, String id) {
+    private static ErasureResult eraseUnregistered(Tx tx, String caller, String id) {
         Condition isCallersLine = JOIN_LINE_TO_BATCH.and(BATCHES.CALLER.eq(caller));
         Set<String> ids = new HashSet<>(Set.of(id));
         boolean isListed = false;
@@ -236,7 +236,7 @@ public final class PersonalDataEraser {
                 BATCH_VERDICTS.PAYMENT_ID.eq(id),
                 BATCH_VERDICTS.PROVIDER_PAYMENT_ID.eq(id),
                 BATCH_LINES.ORDER_NUMBER.in(id, "#" + id))) {
-            for (var line : sql.select(BATCH_VERDICTS.PAYMENT_ID, BATCH_VERDICTS.PROVIDER_PAYMENT_ID)
+            for (var line : tx.select(BATCH_VERDICTS.PAYMENT_ID, BATCH_VERDICTS.PROVIDER_PAYMENT_ID)
                     .from(BATCH_LINES, BATCH_VERDICTS, BATCHES)
                     .where(isCallersLine, namesIt)
                     .fetch()) {
@@ -245,15 +245,15 @@ public final class PersonalDataEraser {
             }
         }
         // Erasing only the lines of a registered payment would report success, and leave the text of its refunds.
-        if (sql.fetchExists(PAYMENTS, PAYMENTS.CALLER.eq(caller), PAYMENTS.PAYMENT_ID.in(ids))
-                || sql.fetchExists(PAYMENTS, PAYMENTS.PROVIDER_PAYMENT_ID.in(ids), PAYMENTS.CALLER.eq(caller))) {
+        if (tx.fetchExists(PAYMENTS, PAYMENTS.CALLER.eq(caller), PAYMENTS.PAYMENT_ID.in(ids))
+                || tx.fetchExists(PAYMENTS, PAYMENTS.PROVIDER_PAYMENT_ID.in(ids), PAYMENTS.CALLER.eq(caller))) {
             return new ErasureResult.UnknownPayment();
         }
         ErasableTable lines = erasable(BATCH_LINES);
         Condition hasIdInCell =
                 DSL.or(ids.stream().map(it -> batchLineHasCell(DSL.val(it))).toList());
         ErasureResult result = eraseAll(
-                sql,
+                tx,
                 List.of(
                         new Rows(
                                 lines,
@@ -290,14 +290,14 @@ public final class PersonalDataEraser {
     private record Rows(ErasableTable of, List<Table<?>> via, Condition filter) {}
 
     /** The transaction must be rolled back if the result is {@link ErasureResult.InUse}. */
-    private static ErasureResult eraseAll(DSLContext sql, List<Rows> selections) {
+    private static ErasureResult eraseAll(Tx tx, List<Rows> selections) {
         int erased = 0;
         for (Rows rows : selections) {
-            List<Record> found = rows.of().findUnerasedRows(sql, rows.via(), rows.filter());
+            List<Record> found = rows.of().findUnerasedRows(tx, rows.via(), rows.filter());
             if (found.stream().anyMatch(row -> row.get(IN_USE_COLUMN, Boolean.class))) {
                 return new ErasureResult.InUse();
             }
-            erased += rows.of().erase(sql, found);
+            erased += rows.of().erase(tx, found);
         }
         return new ErasureResult.Erased(erased);
     }
@@ -312,8 +312,8 @@ public final class PersonalDataEraser {
             ErasableTable erasable = ERASABLE_TABLES.get(i);
             RollingScan scan = expiryScans.get(i);
             List<Record> expired =
-                    transactions.read(sql -> scan.next(sql, erasable.isTextNoLongerNeeded(), RollingScan.WINDOW));
-            rows += expired.isEmpty() ? 0 : transactions.write(sql -> erasable.erase(sql, expired));
+                    transactions.read(tx -> scan.next(tx, erasable.isTextNoLongerNeeded(), RollingScan.WINDOW));
+            rows += expired.isEmpty() ? 0 : transactions.write(tx -> erasable.erase(tx, expired));
         }
         return rows;
     }
@@ -369,8 +369,8 @@ public final class PersonalDataEraser {
          * stores its lines without the payment's lock, and a line that is erased before it has become a refund would stop its batch for
          * good.
          */
-        List<Record> findUnerasedRows(DSLContext sql, List<Table<?>> via, Condition filter) {
-            return sql.select(primaryKeyColumns())
+        List<Record> findUnerasedRows(Tx tx, List<Table<?>> via, Condition filter) {
+            return tx.select(primaryKeyColumns())
                     .select(DSL.when(isInUse, true).otherwise(false).as(IN_USE_COLUMN))
                     .hint("STRAIGHT_JOIN")
                     .from(Stream.concat(via.stream(), Stream.of(table)).toList())
@@ -378,16 +378,16 @@ public final class PersonalDataEraser {
                     .fetch();
         }
 
-        int erase(DSLContext sql, List<Record> rows) {
+        int erase(Tx tx, List<Record> rows) {
             for (Record row : rows) {
                 var key = DSL.list(primaryKeyColumns().stream()
                         .map(column -> DSL.val(row.get(column), column))
                         .toList());
-                sql.execute("CALL {0}({1})", DSL.name(procedureName()), key);
+                tx.execute("CALL {0}({1})", DSL.name(procedureName()), key);
             }
             if (table.equals(REFUND_JOBS) && !rows.isEmpty()) {
                 MetadataIndex.erase(
-                        sql, rows.stream().map(row -> row.get(REFUND_JOBS.ID)).toList());
+                        tx, rows.stream().map(row -> row.get(REFUND_JOBS.ID)).toList());
             }
             return rows.size();
         }

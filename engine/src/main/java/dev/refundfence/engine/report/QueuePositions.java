@@ -1,4 +1,6 @@
 package dev.refundfence.engine.report;
+import dev.refundfence.engine.db.Tx;
+import dev.refundfence.engine.types.ProviderDirectory;
 
 import static dev.refundfence.engine.schema.Tables.PROVIDER_CONTROLS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
@@ -15,7 +17,6 @@ import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.function.Function;
-import org.jooq.DSLContext;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
@@ -25,10 +26,8 @@ import org.jspecify.annotations.Nullable;
  * <p>For example, a refund is number 3,000 in its queue, a send takes two requests, and the provider allows 50 requests a second. The
  * refund is expected in two minutes. Other queues, lookups, a slow provider and many refunds of its own payment make the send later
  * than that. Thread-safe.
- *
- * @param contracts returns a provider's contract by its name, or null if it is not configured
  */
-public record QueuePositions(Transactions transactions, Function<String, @Nullable ProviderContract> contracts) {
+public record QueuePositions(Transactions transactions, ProviderDirectory providers) {
 
     /** Counting stops at this position. A refund that is further back is reported with this position too. */
     public static final int MAX_POSITION = 10_000;
@@ -53,20 +52,20 @@ public record QueuePositions(Transactions transactions, Function<String, @Nullab
         if (RefundState.of(refund.state()) != RefundState.READY) {
             return null;
         }
-        return transactions.read(sql -> {
+        return transactions.read(tx -> {
             RefundJobsRecord row =
-                    sql.fetchOne(REFUND_JOBS, Jobs.hasKey(refund.key()), REFUND_JOBS.DUE_AT.le(DatabaseClock.NOW));
+                    tx.fetchOne(REFUND_JOBS, Jobs.hasKey(refund.key()), REFUND_JOBS.DUE_AT.le(DatabaseClock.NOW));
             if (row == null || !row.getLane().isSendLane()) {
                 return null;
             }
-            long position = countAhead(sql, row) + 1;
+            long position = countAhead(tx, row) + 1;
             return new QueuePosition(
-                    position, position == MAX_POSITION ? null : expectedSendAt(sql, row.getProvider(), position));
+                    position, position == MAX_POSITION ? null : expectedSendAt(tx, row.getProvider(), position));
         });
     }
 
-    private static long countAhead(DSLContext sql, RefundJobsRecord row) {
-        return sql.fetchCount(DSL.selectOne()
+    private static long countAhead(Tx tx, RefundJobsRecord row) {
+        return tx.fetchCount(DSL.selectOne()
                 .from(REFUND_JOBS.forceIndex("ix_refund_jobs_queue"))
                 .where(
                         REFUND_JOBS.PROVIDER.eq(row.getProvider()),
@@ -81,16 +80,16 @@ public record QueuePositions(Transactions transactions, Function<String, @Nullab
                 .asTable("front"));
     }
 
-    private @Nullable Instant expectedSendAt(DSLContext sql, String provider, long position) {
-        ProviderContract contract = contracts.apply(provider);
-        ProviderControlsRecord controls = sql.fetchOne(PROVIDER_CONTROLS, PROVIDER_CONTROLS.PROVIDER.eq(provider));
+    private @Nullable Instant expectedSendAt(Tx tx, String provider, long position) {
+        ProviderContract contract = providers.contract(provider);
+        ProviderControlsRecord controls = tx.fetchOne(PROVIDER_CONTROLS, PROVIDER_CONTROLS.PROVIDER.eq(provider));
         if (contract == null
                 || (controls != null && (controls.getSendsPaused() || controls.getBreakerOpenedAt() != null))) {
             return null;
         }
         BigDecimal setByOperator = controls == null ? null : controls.getRequestsPerSecond();
         double limit = setByOperator == null ? contract.httpLimits().requestsPerSecond() : setByOperator.doubleValue();
-        Instant now = DatabaseClock.read(sql);
+        Instant now = DatabaseClock.read(tx);
         double perSecond = Slowdown.restore(controls == null ? null : controls.getSlowedUntil(), now)
                 .rate(limit);
         long seconds = Math.round(position * contract.requestsPerSend() / perSecond);

@@ -1,4 +1,5 @@
 package dev.refundfence.engine.report;
+import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.PAYMENTS;
 import static dev.refundfence.engine.schema.Tables.PROVIDER_OBSERVATIONS;
@@ -39,7 +40,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jooq.Condition;
-import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jooq.Record;
 import org.jooq.SelectSelectStep;
@@ -100,7 +100,7 @@ public record RefundQueries(Transactions transactions) {
 
     /** Null if this caller has no refund with that key. */
     public @Nullable RefundWithExtras find(RefundKey key) {
-        return transactions.read(sql -> selectRefund(sql)
+        return transactions.read(tx -> selectRefund(tx)
                 .from(REFUND_JOBS)
                 .where(Jobs.hasKey(key), VisibleCallers.condition(REFUND_JOBS.CALLER))
                 .fetchOne(RefundQueries::toRefundWithExtras));
@@ -108,7 +108,7 @@ public record RefundQueries(Transactions transactions) {
 
     /** As {@link #find}, with one statement. Leaves out the keys that name no refund. */
     public Map<RefundKey, RefundWithExtras> findAll(Collection<RefundKey> keys) {
-        return transactions.read(sql -> selectRefund(sql)
+        return transactions.read(tx -> selectRefund(tx)
                 .from(REFUND_JOBS)
                 .where(Jobs.hasAnyKey(keys), VisibleCallers.condition(REFUND_JOBS.CALLER))
                 .fetchMap(RefundQueries::toKey, RefundQueries::toRefundWithExtras));
@@ -121,11 +121,11 @@ public record RefundQueries(Transactions transactions) {
     /** Those of the refunds that wait for an approval, by two statements. */
     public Map<RefundKey, HeldForApproval> findHeldForApproval(Collection<RefundKey> keys) {
         Condition chosen = Jobs.hasAnyKey(keys).and(VisibleCallers.condition(REFUND_JOBS.CALLER));
-        return transactions.read(sql -> {
-            List<Record> held = selectRefund(sql).from(REFUND_JOBS).where(chosen).fetch().stream()
+        return transactions.read(tx -> {
+            List<Record> held = selectRefund(tx).from(REFUND_JOBS).where(chosen).fetch().stream()
                     .filter(row -> new WaitsFor.Held(HoldReason.APPROVAL).equals(row.get(REFUND_JOBS.WAITS_FOR)))
                     .toList();
-            Map<Long, StoredPayment> payments = sql.select(PAYMENTS.fields())
+            Map<Long, StoredPayment> payments = tx.select(PAYMENTS.fields())
                     .select(REFUND_JOBS.ID)
                     .from(REFUND_JOBS
                             .straightJoin(PAYMENTS)
@@ -147,10 +147,10 @@ public record RefundQueries(Transactions transactions) {
                 new Caller(row.get(REFUND_JOBS.CALLER)), new OperationKey(row.get(REFUND_JOBS.OPERATION_KEY)));
     }
 
-    static SelectSelectStep<Record> selectRefund(DSLContext sql) {
+    static SelectSelectStep<Record> selectRefund(Tx tx) {
         Field<?>[] columns = REFUND_JOBS.fields().clone();
         columns[REFUND_JOBS.indexOf(REFUND_JOBS.FAILURE_CODE)] = ReportedFailureCode.FIELD;
-        return sql.select(columns).select(BANK_REFERENCE.as("bank_reference"), SECOND_PAYMENT_ID, REFUNDABLE_MINOR);
+        return tx.select(columns).select(BANK_REFERENCE.as("bank_reference"), SECOND_PAYMENT_ID, REFUNDABLE_MINOR);
     }
 
     static RefundWithExtras toRefundWithExtras(Record row) {
@@ -169,24 +169,24 @@ public record RefundQueries(Transactions transactions) {
 
     /** Null if there is no such refund. */
     public @Nullable RefundDetails details(RefundKey key) {
-        return transactions.read(sql -> {
-            RefundJobsRecord refund = Jobs.find(sql, key);
-            return refund == null ? null : details(sql, refund);
+        return transactions.read(tx -> {
+            RefundJobsRecord refund = Jobs.find(tx, key);
+            return refund == null ? null : details(tx, refund);
         });
     }
 
     /** The payment's refunds that are paid or may still be paid. First those of {@code preferredMinor}, then closed, then largest. */
     public List<RefundDetails.Refund> refundsPaidOrStillPayable(
             Caller caller, String paymentId, long preferredMinor, int limit) {
-        return transactions.read(sql -> {
-            PaymentsRecord payment = PaymentTables.find(sql, caller.value(), paymentId);
+        return transactions.read(tx -> {
+            PaymentsRecord payment = PaymentTables.find(tx, caller.value(), paymentId);
             if (payment == null) {
                 return List.of();
             }
-            List<Long> ids = OtherRefundTotals.paidOrUnfinishedRefunds(PaymentTables.readBooks(sql, payment)).stream()
+            List<Long> ids = OtherRefundTotals.paidOrUnfinishedRefunds(PaymentTables.readBooks(tx, payment)).stream()
                     .map(PaymentBooks.Refund::id)
                     .toList();
-            return selectRefund(sql)
+            return selectRefund(tx)
                     .from(REFUND_JOBS.forceIndex("PRIMARY"))
                     .where(REFUND_JOBS.ID.in(ids))
                     .orderBy(
@@ -199,16 +199,16 @@ public record RefundQueries(Transactions transactions) {
         });
     }
 
-    private static RefundDetails details(DSLContext sql, RefundJobsRecord row) {
+    private static RefundDetails details(Tx tx, RefundJobsRecord row) {
         long jobId = row.getId();
-        var claims = claims(sql, jobId);
-        var evidence = evidence(sql, jobId);
-        var transitions = transitions(sql, jobId);
-        var resolutions = resolutions(sql, REVIEW_RESOLUTIONS.JOB_ID.eq(jobId));
+        var claims = claims(tx, jobId);
+        var evidence = evidence(tx, jobId);
+        var transitions = transitions(tx, jobId);
+        var resolutions = resolutions(tx, REVIEW_RESOLUTIONS.JOB_ID.eq(jobId));
         // Read the refund's row after the lists above. Otherwise the operators' page could show an old state beside the
         // newest transitions, and would consider itself up to date.
         return new RefundDetails(
-                selectRefund(sql)
+                selectRefund(tx)
                         .from(REFUND_JOBS)
                         .where(REFUND_JOBS.ID.eq(jobId))
                         .fetchSingleInto(RefundDetails.Refund.class),
@@ -221,19 +221,19 @@ public record RefundQueries(Transactions transactions) {
                 row.getRequestedBy());
     }
 
-    private static List<RefundDetails.Claim> claims(DSLContext sql, long jobId) {
-        return sql.selectFrom(REFUND_ATTEMPTS)
+    private static List<RefundDetails.Claim> claims(Tx tx, long jobId) {
+        return tx.selectFrom(REFUND_ATTEMPTS)
                 .where(REFUND_ATTEMPTS.JOB_ID.eq(jobId))
                 .orderBy(REFUND_ATTEMPTS.ATTEMPT)
                 .limit(MAX_DETAIL_ROWS)
                 .fetchInto(RefundDetails.Claim.class);
     }
 
-    private static List<RefundDetails.Observation> evidence(DSLContext sql, long jobId) {
+    private static List<RefundDetails.Observation> evidence(Tx tx, long jobId) {
         Condition unread = DSL.exists(DSL.selectOne()
                 .from(UNREAD_EVIDENCE)
                 .where(UNREAD_EVIDENCE.JOB_ID.eq(jobId), UNREAD_EVIDENCE.OBSERVATION_ID.eq(PROVIDER_OBSERVATIONS.ID)));
-        return sql.select(Reviews.OBSERVATION_COLUMNS)
+        return tx.select(Reviews.OBSERVATION_COLUMNS)
                 .select(DSL.field(unread).as("unread"))
                 .from(PROVIDER_OBSERVATIONS)
                 .where(ObservationLog.isAbout(jobId))
@@ -242,16 +242,16 @@ public record RefundQueries(Transactions transactions) {
                 .fetchInto(RefundDetails.Observation.class);
     }
 
-    private static List<RefundDetails.Transition> transitions(DSLContext sql, long jobId) {
-        return sql.selectFrom(REFUND_TRANSITIONS)
+    private static List<RefundDetails.Transition> transitions(Tx tx, long jobId) {
+        return tx.selectFrom(REFUND_TRANSITIONS)
                 .where(REFUND_TRANSITIONS.JOB_ID.eq(jobId))
                 .orderBy(REFUND_TRANSITIONS.ID)
                 .limit(MAX_DETAIL_ROWS)
                 .fetchInto(RefundDetails.Transition.class);
     }
 
-    static List<RefundDetails.ResolutionRow> resolutions(DSLContext sql, Condition which) {
-        return sql.select(REVIEW_RESOLUTIONS.fields())
+    static List<RefundDetails.ResolutionRow> resolutions(Tx tx, Condition which) {
+        return tx.select(REVIEW_RESOLUTIONS.fields())
                 .select(REVIEW_RESOLUTIONS.OUTFLOW_ID.as("outflow"))
                 .from(REVIEW_RESOLUTIONS)
                 .where(which)

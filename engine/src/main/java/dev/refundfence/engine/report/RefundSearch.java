@@ -1,4 +1,5 @@
 package dev.refundfence.engine.report;
+import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.db.Filters.equalIfGiven;
 import static dev.refundfence.engine.db.Filters.within;
@@ -26,7 +27,6 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jooq.Condition;
-import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jooq.Record;
 import org.jooq.Result;
@@ -54,10 +54,6 @@ public record RefundSearch(Transactions transactions, List<String> metadataField
                                     REFUND_TRANSITIONS.CAUSE.eq(TransitionCause.DECLARED)))
                     .gt(0));
 
-    /** A search that finds no refund by its metadata. */
-    public RefundSearch(Transactions transactions) {
-        this(transactions, List.of());
-    }
 
     /**
      * A page of matches, newest first.
@@ -83,7 +79,7 @@ public record RefundSearch(Transactions transactions, List<String> metadataField
     /** At most {@code limit} matches. {@code after} is null for the first page. */
     public Page page(RefundFilter filter, @Nullable PageCursor after, int limit) {
         return transactions.read(
-                sql -> SearchPlan.of(sql, filter, metadataFields).page(sql, after, limit));
+                tx -> SearchPlan.of(tx, filter, metadataFields).page(tx, after, limit));
     }
 
     /**
@@ -92,18 +88,18 @@ public record RefundSearch(Transactions transactions, List<String> metadataField
      * @param onlyIfQuick whether to return null if more refunds must be searched than one statement examines
      */
     public @Nullable List<Sum> sums(RefundFilter filter, boolean onlyIfQuick) {
-        SearchPlan plan = transactions.read(sql -> SearchPlan.of(sql, filter, metadataFields));
+        SearchPlan plan = transactions.read(tx -> SearchPlan.of(tx, filter, metadataFields));
         Map<String, Sum> sums = new TreeMap<>();
         PageCursor next = null;
         do {
             PageCursor after = next;
-            Window window = transactions.read(sql -> plan.candidates().window(sql, after));
+            Window window = transactions.read(tx -> plan.candidates().window(tx, after));
             next = window.last();
             if (onlyIfQuick && next != null) {
                 return null;
             }
             transactions
-                    .read(sql -> plan.sums(sql, window))
+                    .read(tx -> plan.sums(tx, window))
                     .forEach(sum -> sums.merge(sum.currency() + sum.state() + sum.declared(), sum, Sum::plus));
         } while (next != null);
         return List.copyOf(sums.values());
@@ -111,11 +107,11 @@ public record RefundSearch(Transactions transactions, List<String> metadataField
 
     /** Passes each match to {@code reader}, newest first. No connection is held while it runs, and refunds may change meanwhile. */
     public void forEach(RefundFilter filter, Consumer<RefundWithExtras> reader) {
-        SearchPlan plan = transactions.read(sql -> SearchPlan.of(sql, filter, metadataFields));
+        SearchPlan plan = transactions.read(tx -> SearchPlan.of(tx, filter, metadataFields));
         PageCursor next = null;
         do {
             PageCursor after = next;
-            Page page = transactions.read(sql -> plan.page(sql, after, EXPORT_PAGE_SIZE));
+            Page page = transactions.read(tx -> plan.page(tx, after, EXPORT_PAGE_SIZE));
             page.items().forEach(reader);
             next = page.next();
         } while (next != null);
@@ -124,7 +120,7 @@ public record RefundSearch(Transactions transactions, List<String> metadataField
     /** The payments that {@link RefundFilter#text} finds: by an id in any case, or by the number at its end. */
     public List<StoredPayment> paymentsMatchingText(String text) {
         return transactions.read(
-                sql -> visiblePayments(SearchText.paymentsMatching(sql, text, SearchText.possibleIds(sql, text))));
+                tx -> visiblePayments(SearchText.paymentsMatching(tx, text, SearchText.possibleIds(tx, text))));
     }
 
     /** A payment that was found by its amount. */
@@ -143,8 +139,8 @@ public record RefundSearch(Transactions transactions, List<String> metadataField
                 || !filter.ids().equals(RefundFilter.Ids.ANY)) {
             return List.of();
         }
-        return transactions.read(sql -> SearchedAmount.readingsOf(text).stream()
-                .flatMap(amount -> newestPayments(sql, amount, filter, limit))
+        return transactions.read(tx -> SearchedAmount.readingsOf(text).stream()
+                .flatMap(amount -> newestPayments(tx, amount, filter, limit))
                 .map(row -> new FoundPayment(StoredPayment.of(row), row.getCreatedAt()))
                 .filter(found -> !found.stored().payment().isMovedAway())
                 .sorted(Comparator.comparing(FoundPayment::registeredAt).reversed())
@@ -155,10 +151,10 @@ public record RefundSearch(Transactions transactions, List<String> metadataField
     // Reads each currency and caller by itself, in the order of the index. A single statement would read all payments
     // of a common price to find the few of a small shop or in a rare currency.
     private static Stream<PaymentsRecord> newestPayments(
-            DSLContext sql, SearchedAmount amount, RefundFilter filter, int limit) {
+            Tx tx, SearchedAmount amount, RefundFilter filter, int limit) {
         Table<PaymentsRecord> byAmount = PAYMENTS.forceIndex("ix_payments_amount");
         Condition ofAmount = PAYMENTS.CAPTURED_MINOR.eq(amount.minor());
-        return sql
+        return tx
                 .select(PAYMENTS.CURRENCY, PAYMENTS.CALLER)
                 .from(byAmount)
                 .where(ofAmount)
@@ -167,7 +163,7 @@ public record RefundSearch(Transactions transactions, List<String> metadataField
                 .stream()
                 .filter(group ->
                         amount.currencies().contains(group.value1()) && VisibleCallers.isVisible(group.value2()))
-                .flatMap(group -> sql
+                .flatMap(group -> tx
                         .select(PAYMENTS.fields())
                         .from(byAmount)
                         .where(
@@ -186,7 +182,7 @@ public record RefundSearch(Transactions transactions, List<String> metadataField
 
     /** The ids that a searched text may mean, such as {@code order-1001} for {@code #1001}. No such refund or payment need exist. */
     public Set<String> possibleIds(String text) {
-        return transactions.read(sql -> SearchText.possibleIds(sql, text));
+        return transactions.read(tx -> SearchText.possibleIds(tx, text));
     }
 
     private static List<StoredPayment> visiblePayments(List<PaymentsRecord> found) {
@@ -209,8 +205,8 @@ public record RefundSearch(Transactions transactions, List<String> metadataField
      * candidates affects only the speed.
      */
     private record SearchPlan(SearchCandidates candidates, Condition wanted) {
-        static SearchPlan of(DSLContext sql, RefundFilter filter, List<String> metadataFields) {
-            SearchText text = filter.text() == null ? null : SearchText.of(sql, filter.text(), metadataFields);
+        static SearchPlan of(Tx tx, RefundFilter filter, List<String> metadataFields) {
+            SearchText text = filter.text() == null ? null : SearchText.of(tx, filter.text(), metadataFields);
             Set<RefundState> states = filter.states();
             String bankReference = filter.ids().bankReference();
             Condition wanted = DSL.and(
@@ -220,12 +216,12 @@ public record RefundSearch(Transactions transactions, List<String> metadataField
                     equalIfGiven(REFUND_JOBS.CALLER, filter.caller()),
                     VisibleCallers.condition(REFUND_JOBS.CALLER),
                     equalIfGiven(REFUND_JOBS.CURRENCY, filter.currency()),
-                    equalIfGiven(REFUND_JOBS.PAYMENT_ID, storedPaymentId(sql, filter)),
+                    equalIfGiven(REFUND_JOBS.PAYMENT_ID, storedPaymentId(tx, filter)),
                     equalIfGiven(REFUND_JOBS.PROVIDER_REFUND_ID, filter.ids().providerRefundId()),
                     bankReference == null
                             ? DSL.noCondition()
                             : REFUND_JOBS.ID.in(
-                                    sql.fetchValues(SearchText.selectRefundIdsByBankReference(bankReference))),
+                                    tx.fetchValues(SearchText.selectRefundIdsByBankReference(bankReference))),
                     filter.ids().batchId() == null
                             ? DSL.noCondition()
                             : REFUND_JOBS.BATCH_ID.eq(filter.ids().batchId()),
@@ -239,14 +235,14 @@ public record RefundSearch(Transactions transactions, List<String> metadataField
             return new SearchPlan(SearchCandidates.of(filter, text, wanted), wanted);
         }
 
-        private static @Nullable String storedPaymentId(DSLContext sql, RefundFilter filter) {
+        private static @Nullable String storedPaymentId(Tx tx, RefundFilter filter) {
             String caller = filter.caller();
             String paymentId = filter.ids().paymentId();
-            return caller == null || paymentId == null ? paymentId : PaymentTables.storedId(sql, caller, paymentId);
+            return caller == null || paymentId == null ? paymentId : PaymentTables.storedId(tx, caller, paymentId);
         }
 
-        Page page(DSLContext sql, @Nullable PageCursor after, int limit) {
-            Window window = candidates.window(sql, after);
+        Page page(Tx tx, @Nullable PageCursor after, int limit) {
+            Window window = candidates.window(tx, after);
             // One extra row shows whether another page follows.
             Table<?> matches = DSL.select(SearchCandidates.AT, SearchCandidates.ID)
                     .from(joinRefunds(window.table()))
@@ -254,7 +250,7 @@ public record RefundSearch(Transactions transactions, List<String> metadataField
                     .orderBy(SearchCandidates.AT.desc(), SearchCandidates.ID.desc())
                     .limit(limit + 1)
                     .asTable("candidates");
-            Result<Record> found = RefundQueries.selectRefund(sql)
+            Result<Record> found = RefundQueries.selectRefund(tx)
                     .select(SearchCandidates.AT)
                     .from(joinRefunds(matches))
                     .orderBy(SearchCandidates.AT.desc(), SearchCandidates.ID.desc())
@@ -271,11 +267,11 @@ public record RefundSearch(Transactions transactions, List<String> metadataField
                             : window.last());
         }
 
-        List<Sum> sums(DSLContext sql, Window window) {
+        List<Sum> sums(Tx tx, Window window) {
             Field<String> currency = DSL.coalesce(REFUND_JOBS.MOVED_CURRENCY, REFUND_JOBS.CURRENCY)
                     .as("moved_in");
             Field<Boolean> declared = DSL.field(IS_MADE_ELSEWHERE).as("declared");
-            return sql.select(
+            return tx.select(
                             currency,
                             REFUND_JOBS.STATE,
                             declared,

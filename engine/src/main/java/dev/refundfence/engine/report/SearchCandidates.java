@@ -1,4 +1,5 @@
 package dev.refundfence.engine.report;
+import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.db.Filters.equalIfGiven;
 import static dev.refundfence.engine.db.Filters.within;
@@ -11,7 +12,6 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import org.jooq.Condition;
-import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jooq.Record2;
 import org.jooq.Records;
@@ -118,9 +118,9 @@ record SearchCandidates(
     }
 
     /** The next window of refunds older than {@code after}; the newest window if {@code after} is null. */
-    Window window(DSLContext sql, @Nullable PageCursor after) {
+    Window window(Tx tx, @Nullable PageCursor after) {
         PageCursor last = ranges.stream()
-                .flatMap(range -> sql
+                .flatMap(range -> tx
                         .fetch(selectOlderThan(range, after)
                                 .orderBy(range.time().desc(), range.id().desc())
                                 .limit(1)

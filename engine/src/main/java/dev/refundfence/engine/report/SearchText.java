@@ -1,4 +1,5 @@
 package dev.refundfence.engine.report;
+import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.METADATA_INDEX;
 import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
@@ -26,7 +27,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jooq.Condition;
-import org.jooq.DSLContext;
 import org.jooq.Record1;
 import org.jooq.Select;
 import org.jooq.TableField;
@@ -44,12 +44,12 @@ record SearchText(List<Range> ranges, Condition matches) {
     private static final int PREFIX_SAMPLE_SIZE = 200;
     private static final int MAX_PREFIXES = 10;
 
-    static SearchText of(DSLContext sql, String text, List<String> metadataFields) {
-        Set<String> ids = possibleIds(sql, text);
-        Condition named = REFUND_JOBS.ID.in(refundIdsMatching(sql, text, ids));
+    static SearchText of(Tx tx, String text, List<String> metadataFields) {
+        Set<String> ids = possibleIds(tx, text);
+        Condition named = REFUND_JOBS.ID.in(refundIdsMatching(tx, text, ids));
         List<Range> ranges = new ArrayList<>(List.of(new Range("PRIMARY", named)));
         List<Condition> matches = new ArrayList<>(List.of(named));
-        for (PaymentsRecord payment : paymentsMatching(sql, text, ids)) {
+        for (PaymentsRecord payment : paymentsMatching(tx, text, ids)) {
             Condition ofPayment =
                     REFUND_JOBS.CALLER.eq(payment.getCaller()).and(REFUND_JOBS.PAYMENT_ID.eq(payment.getPaymentId()));
             ranges.add(new Range("ix_refund_jobs_payment", ofPayment));
@@ -81,15 +81,15 @@ record SearchText(List<Range> ranges, Condition matches) {
      * and for a number such as 20377 also ids like {@code order-020377}. No index finds the end of an id, so the number
      * is appended to the commonest prefixes among the newest refunds.
      */
-    static Set<String> possibleIds(DSLContext sql, String text) {
-        Set<String> ids = caseVariantsIn(sql, PAYMENTS.PROVIDER_PAYMENT_ID, text);
-        for (String caller : callers(sql)) {
+    static Set<String> possibleIds(Tx tx, String text) {
+        Set<String> ids = caseVariantsIn(tx, PAYMENTS.PROVIDER_PAYMENT_ID, text);
+        for (String caller : callers(tx)) {
             ids.addAll(
-                    CaseInsensitiveLookup.findIgnoringCase(sql, PAYMENTS.PAYMENT_ID, PAYMENTS.CALLER.eq(caller), text));
+                    CaseInsensitiveLookup.findIgnoringCase(tx, PAYMENTS.PAYMENT_ID, PAYMENTS.CALLER.eq(caller), text));
             ids.addAll(
-                    CaseInsensitiveLookup.findIgnoringCase(sql, PAYMENTS.NEWEST_ID, PAYMENTS.CALLER.eq(caller), text));
+                    CaseInsensitiveLookup.findIgnoringCase(tx, PAYMENTS.NEWEST_ID, PAYMENTS.CALLER.eq(caller), text));
             ids.addAll(CaseInsensitiveLookup.findIgnoringCase(
-                    sql, REFUND_JOBS.OPERATION_KEY, REFUND_JOBS.CALLER.eq(caller), text));
+                    tx, REFUND_JOBS.OPERATION_KEY, REFUND_JOBS.CALLER.eq(caller), text));
         }
         Matcher typed = ORDER_NUMBER.matcher(text);
         if (!typed.matches() || Money.isCurrency(text.replaceFirst("\\h.*", "").toUpperCase(Locale.ROOT))) {
@@ -98,7 +98,7 @@ record SearchText(List<Range> ranges, Condition matches) {
         String number = typed.group(1);
         ids.add(number);
         ids.add("#" + number);
-        Map<String, List<String>> digitsByPrefix = sql
+        Map<String, List<String>> digitsByPrefix = tx
                 .select(REFUND_JOBS.PAYMENT_ID, REFUND_JOBS.OPERATION_KEY)
                 .from(REFUND_JOBS)
                 .orderBy(REFUND_JOBS.ID.desc())
@@ -123,9 +123,9 @@ record SearchText(List<Range> ranges, Condition matches) {
     }
 
     /** The payments whose id at the caller or at the provider is one of these. */
-    private static List<PaymentsRecord> payments(DSLContext sql, Set<String> ids) {
-        Condition ofAnyCaller = PAYMENTS.CALLER.in(callers(sql));
-        return sql.selectFrom(PAYMENTS)
+    private static List<PaymentsRecord> payments(Tx tx, Set<String> ids) {
+        Condition ofAnyCaller = PAYMENTS.CALLER.in(callers(tx));
+        return tx.selectFrom(PAYMENTS)
                 .where(ofAnyCaller, PAYMENTS.PAYMENT_ID.in(ids))
                 .union(DSL.selectFrom(PAYMENTS).where(ofAnyCaller, PAYMENTS.NEWEST_ID.in(ids)))
                 .union(DSL.selectFrom(PAYMENTS).where(PAYMENTS.PROVIDER_PAYMENT_ID.in(ids)))
@@ -136,33 +136,33 @@ record SearchText(List<Range> ranges, Condition matches) {
      * The {@link #payments} with these ids, and those that the text names in another way: by an alias such as Stripe's {@code ch_1}, or by
      * the provider's id of money that left without a refund of ours, such as a dashboard refund.
      */
-    static List<PaymentsRecord> paymentsMatching(DSLContext sql, String text, Set<String> ids) {
-        List<PaymentsRecord> namedOtherwise = sql.select(PAYMENTS.fields())
+    static List<PaymentsRecord> paymentsMatching(Tx tx, String text, Set<String> ids) {
+        List<PaymentsRecord> namedOtherwise = tx.select(PAYMENTS.fields())
                 .from(PAYMENT_ALIASES)
                 .straightJoin(PAYMENTS)
                 .on(
                         PAYMENTS.PROVIDER.eq(PAYMENT_ALIASES.PROVIDER),
                         PAYMENTS.PROVIDER_ACCOUNT.eq(PAYMENT_ALIASES.PROVIDER_ACCOUNT),
                         PAYMENTS.PROVIDER_PAYMENT_ID.eq(PAYMENT_ALIASES.PROVIDER_PAYMENT_ID))
-                .where(PAYMENT_ALIASES.ALIAS.in(caseVariantsIn(sql, PAYMENT_ALIASES.ALIAS, text)))
+                .where(PAYMENT_ALIASES.ALIAS.in(caseVariantsIn(tx, PAYMENT_ALIASES.ALIAS, text)))
                 .union(DSL.select(PAYMENTS.fields())
                         .from(OUTFLOWS.forceIndex("uk_outflows_once"))
                         .straightJoin(PAYMENTS)
                         .on(PAYMENTS.CALLER.eq(OUTFLOWS.CALLER), PAYMENTS.PAYMENT_ID.eq(OUTFLOWS.PAYMENT_ID))
                         .where(
-                                OUTFLOWS.REFERENCE.in(caseVariantsIn(sql, OUTFLOWS.REFERENCE, text)),
+                                OUTFLOWS.REFERENCE.in(caseVariantsIn(tx, OUTFLOWS.REFERENCE, text)),
                                 OUTFLOWS.JOB_ID.isNull()))
                 .fetchInto(PAYMENTS);
-        return Stream.concat(payments(sql, ids).stream(), namedOtherwise.stream())
+        return Stream.concat(payments(tx, ids).stream(), namedOtherwise.stream())
                 .distinct()
                 .toList();
     }
 
     // The names of all callers. The unique indexes of payments and refunds begin with the caller, so a search by id can
     // use them only if it lists every caller.
-    static List<String> callers(DSLContext sql) {
+    static List<String> callers(Tx tx) {
         // One query for each caller, because SELECT DISTINCT would read the whole primary key in MariaDB.
-        UnaryOperator<String> next = last -> sql.select(DSL.min(PAYMENTS.CALLER))
+        UnaryOperator<String> next = last -> tx.select(DSL.min(PAYMENTS.CALLER))
                 .from(PAYMENTS)
                 .where(PAYMENTS.CALLER.gt(last))
                 .fetchSingle()
@@ -170,24 +170,24 @@ record SearchText(List<Range> ranges, Condition matches) {
         return Stream.iterate(next.apply(""), Objects::nonNull, next).toList();
     }
 
-    private static List<Long> refundIdsMatching(DSLContext sql, String text, Set<String> keys) {
+    private static List<Long> refundIdsMatching(Tx tx, String text, Set<String> keys) {
         // Banks print a reference with blanks between groups of digits, so it is also tried without them.
-        Set<String> references = caseVariantsIn(sql, PROVIDER_OBSERVATIONS.BANK_REFERENCE, text);
-        references.addAll(caseVariantsIn(sql, PROVIDER_OBSERVATIONS.BANK_REFERENCE, withoutBlanks(text)));
+        Set<String> references = caseVariantsIn(tx, PROVIDER_OBSERVATIONS.BANK_REFERENCE, text);
+        references.addAll(caseVariantsIn(tx, PROVIDER_OBSERVATIONS.BANK_REFERENCE, withoutBlanks(text)));
         Select<Record1<Long>> named = selectRefundIds(
-                        REFUND_JOBS.CALLER.in(callers(sql)).and(REFUND_JOBS.OPERATION_KEY.in(keys)))
+                        REFUND_JOBS.CALLER.in(callers(tx)).and(REFUND_JOBS.OPERATION_KEY.in(keys)))
                 .union(selectRefundIds(
-                        REFUND_JOBS.PROVIDER_REFUND_ID.in(caseVariantsIn(sql, REFUND_JOBS.PROVIDER_REFUND_ID, text))))
+                        REFUND_JOBS.PROVIDER_REFUND_ID.in(caseVariantsIn(tx, REFUND_JOBS.PROVIDER_REFUND_ID, text))))
                 .union(selectRefundIds(
-                        REFUND_JOBS.PROVIDER_KEY.in(caseVariantsIn(sql, REFUND_JOBS.PROVIDER_KEY, text))))
+                        REFUND_JOBS.PROVIDER_KEY.in(caseVariantsIn(tx, REFUND_JOBS.PROVIDER_KEY, text))))
                 .union(selectRefundIdsByBankReference(references.toArray(String[]::new)));
-        return sql.fetch(named).map(Record1::value1);
+        return tx.fetch(named).map(Record1::value1);
     }
 
     /** The text, and the column's values that differ from it only in case. The column must begin an index. */
-    private static Set<String> caseVariantsIn(DSLContext sql, TableField<?, String> column, String text) {
+    private static Set<String> caseVariantsIn(Tx tx, TableField<?, String> column, String text) {
         Set<String> spellings = new HashSet<>(Set.of(text));
-        spellings.addAll(CaseInsensitiveLookup.findIgnoringCase(sql, column, DSL.noCondition(), text));
+        spellings.addAll(CaseInsensitiveLookup.findIgnoringCase(tx, column, DSL.noCondition(), text));
         return spellings;
     }
 

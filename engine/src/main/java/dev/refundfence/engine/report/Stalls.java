@@ -1,4 +1,6 @@
 package dev.refundfence.engine.report;
+import dev.refundfence.engine.db.Tx;
+import dev.refundfence.engine.types.ProviderDirectory;
 
 import static dev.refundfence.engine.schema.Tables.PROVIDER_CONTROLS;
 import static dev.refundfence.engine.schema.Tables.PROVIDER_OBSERVATIONS;
@@ -39,7 +41,6 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jooq.Condition;
-import org.jooq.DSLContext;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
@@ -55,12 +56,11 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A check is cheap: it samples both ends of each queue, and reads only recent claims and responses. Thread-safe.
  *
- * @param configuredAccountOf the configured merchant account by provider; null for a provider that is not configured
  * @param whyCannotSend why the database or Temporal keeps this instance from sending; null if neither does
  */
 public record Stalls(
         Transactions transactions,
-        Function<String, @Nullable String> configuredAccountOf,
+        ProviderDirectory providers,
         Supplier<@Nullable StallCause> whyCannotSend) {
 
     /**
@@ -98,15 +98,15 @@ public record Stalls(
 
     /** Checks all accounts with open refunds, configured here or not. Throws {@link DatabaseFailedException} if the database is down. */
     public Report check() {
-        return transactions.read(sql -> {
-            Instant now = DatabaseClock.read(sql);
+        return transactions.read(tx -> {
+            Instant now = DatabaseClock.read(tx);
             Map<Account, List<QueuedRefund>> samples = new LinkedHashMap<>();
             Map<String, Duration> queueWaits = new HashMap<>();
-            for (WorkQueue queue : WorkQueue.readAll(sql)) {
+            for (WorkQueue queue : WorkQueue.readAll(tx)) {
                 if (!queue.isOutflowQueue() && queue.lane() != Lane.POLL && queue.lane() != Lane.NO_CALL) {
                     samples.computeIfAbsent(
                                     new Account(queue.provider(), queue.account()), account -> new ArrayList<>())
-                            .addAll(sampleBothEnds(sql, queue));
+                            .addAll(sampleBothEnds(tx, queue));
                 }
                 if (queue.lane().isSendLane() && queue.firstDueAt().isBefore(now)) {
                     queueWaits.merge(
@@ -117,13 +117,13 @@ public record Stalls(
             }
             List<Stall> stalls = new ArrayList<>();
             samples.forEach((account, sample) -> {
-                QueuedRefund stuck = findStuck(sql, account, sample, now.minus(THRESHOLD));
+                QueuedRefund stuck = findStuck(tx, account, sample, now.minus(THRESHOLD));
                 if (stuck != null) {
                     stalls.add(new Stall(
-                            account.provider(), diagnoseCause(sql, account, sample, now), Jobs.key(stuck.row())));
+                            account.provider(), diagnoseCause(tx, account, sample, now), Jobs.key(stuck.row())));
                 }
             });
-            return new Report(stalls, queueWaits, BatchReports.stuckBatchIds(sql, now.minus(THRESHOLD)));
+            return new Report(stalls, queueWaits, BatchReports.stuckBatchIds(tx, now.minus(THRESHOLD)));
         });
     }
 
@@ -132,17 +132,17 @@ public record Stalls(
      * call for any refund of the account. Null if there is none.
      */
     private static @Nullable QueuedRefund findStuck(
-            DSLContext sql, Account account, List<QueuedRefund> sample, Instant since) {
+            Tx tx, Account account, List<QueuedRefund> sample, Instant since) {
         for (NextAction kind : NextAction.values()) {
             Optional<QueuedRefund> stuck = sample.stream()
                     .filter(waiting -> waiting.waitsFor(kind) && waiting.wasDueBefore(since))
                     .findFirst()
-                    .filter(waiting -> !hadRefundSpecificStop(sql, account, kind, since))
+                    .filter(waiting -> !hadRefundSpecificStop(tx, account, kind, since))
                     .or(() -> sample.stream()
                             .filter(waiting -> waiting.waitsFor(kind) && waiting.isInOutageSince(since))
                             .findFirst())
-                    .filter(waiting -> !hasProviderAnswered(sql, account, kind, since))
-                    .or(() -> findUnansweredTwice(sql, account, sample, kind, since));
+                    .filter(waiting -> !hasProviderAnswered(tx, account, kind, since))
+                    .or(() -> findUnansweredTwice(tx, account, sample, kind, since));
             if (stuck.isPresent()) {
                 return stuck.get();
             }
@@ -152,18 +152,18 @@ public record Stalls(
 
     /** Finds a refund whose last two calls of this kind got no response, if no other refund's call got one either. */
     private static Optional<QueuedRefund> findUnansweredTwice(
-            DSLContext sql, Account account, List<QueuedRefund> sample, NextAction kind, Instant since) {
+            Tx tx, Account account, List<QueuedRefund> sample, NextAction kind, Instant since) {
         Function<QueuedRefund, Instant> begun =
                 waiting -> waiting.lastTwoCallsWithOutcome(kind).getLast().getClaimedAt();
         return sample.stream()
                 .filter(waiting -> waiting.row().getCreatedAt().isBefore(since) && waiting.isUnansweredTwice(kind))
                 .max(Comparator.comparing(begun))
                 .filter(waiting -> !hasProviderAnswered(
-                        sql, account, kind, Collections.min(List.of(begun.apply(waiting), since))));
+                        tx, account, kind, Collections.min(List.of(begun.apply(waiting), since))));
     }
 
-    private static boolean hadRefundSpecificStop(DSLContext sql, Account account, NextAction kind, Instant since) {
-        return sql.fetchExists(
+    private static boolean hadRefundSpecificStop(Tx tx, Account account, NextAction kind, Instant since) {
+        return tx.fetchExists(
                 REFUND_ATTEMPTS
                         .forceIndex("ix_refund_attempts_ended")
                         .straightJoin(REFUND_JOBS)
@@ -178,7 +178,7 @@ public record Stalls(
     // Whether the provider has answered a call of this kind for the account since the given time; an answered send
     // counts for lookups too. Reads the observations from the newest, and stops at the first that is a response or is
     // too old.
-    private static boolean hasProviderAnswered(DSLContext sql, Account account, NextAction kind, Instant since) {
+    private static boolean hasProviderAnswered(Tx tx, Account account, NextAction kind, Instant since) {
         // Lookups go on while sends are paused, so an answered lookup does not show that sends are working.
         List<ReportSource> kinds =
                 kind == NextAction.SEND ? List.of(ReportSource.SEND) : List.of(ReportSource.SEND, ReportSource.LOOKUP);
@@ -187,7 +187,7 @@ public record Stalls(
                 PROVIDER_OBSERVATIONS.PROVIDER_ACCOUNT.eq(account.name()),
                 PROVIDER_OBSERVATIONS.KIND.in(kinds),
                 PROVIDER_OBSERVATIONS.OUTCOME.notIn(UNANSWERED_OUTCOMES));
-        return sql.select(PROVIDER_OBSERVATIONS.RECEIVED_AT)
+        return tx.select(PROVIDER_OBSERVATIONS.RECEIVED_AT)
                 .from(PROVIDER_OBSERVATIONS)
                 .where(isAnswer.or(PROVIDER_OBSERVATIONS.RECEIVED_AT.le(since)))
                 .orderBy(PROVIDER_OBSERVATIONS.ID.desc())
@@ -197,20 +197,20 @@ public record Stalls(
                 .isPresent();
     }
 
-    private StallCause diagnoseCause(DSLContext sql, Account account, List<QueuedRefund> sample, Instant now) {
+    private StallCause diagnoseCause(Tx tx, Account account, List<QueuedRefund> sample, Instant now) {
         StallCause found = whyCannotSend.get();
         if (found != null) {
             return found;
         }
-        if (sql.fetchValue(RecoveryMode.IS_ON)) {
+        if (tx.fetchValue(RecoveryMode.IS_ON)) {
             return StallCause.RECOVERY_MODE;
         }
         ProviderControlsRecord controls =
-                sql.fetchOne(PROVIDER_CONTROLS, PROVIDER_CONTROLS.PROVIDER.eq(account.provider()));
+                tx.fetchOne(PROVIDER_CONTROLS, PROVIDER_CONTROLS.PROVIDER.eq(account.provider()));
         if (controls != null && controls.getSendsPaused()) {
             return StallCause.PAUSED;
         }
-        if (!account.name().equals(configuredAccountOf.apply(account.provider()))) {
+        if (!account.name().equals(providers.account(account.provider()))) {
             return StallCause.NOT_CONFIGURED;
         }
         if (controls != null && controls.getBreakerOpenedAt() != null) {
@@ -286,10 +286,10 @@ public record Stalls(
         }
     }
 
-    private static List<QueuedRefund> sampleBothEnds(DSLContext sql, WorkQueue queue) {
+    private static List<QueuedRefund> sampleBothEnds(Tx tx, WorkQueue queue) {
         Map<Long, RefundJobsRecord> rows = new LinkedHashMap<>();
         for (var order : List.of(REFUND_JOBS.DUE_AT.asc(), REFUND_JOBS.DUE_AT.desc())) {
-            sql.select(REFUND_JOBS.fields())
+            tx.select(REFUND_JOBS.fields())
                     .from(REFUND_JOBS.forceIndex("ix_refund_jobs_queue"))
                     .where(queue.rowCondition(), REFUND_JOBS.DUE_AT.isNotNull())
                     .orderBy(order)
@@ -297,7 +297,7 @@ public record Stalls(
                     .fetchInto(REFUND_JOBS)
                     .forEach(row -> rows.put(row.getId(), row));
         }
-        Map<Long, List<RefundAttemptsRecord>> tries = sql.selectFrom(REFUND_ATTEMPTS)
+        Map<Long, List<RefundAttemptsRecord>> tries = tx.selectFrom(REFUND_ATTEMPTS)
                 .where(rows.values().stream()
                         .map(row -> REFUND_ATTEMPTS
                                 .JOB_ID

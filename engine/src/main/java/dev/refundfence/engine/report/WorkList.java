@@ -88,7 +88,7 @@ public record WorkList(Transactions transactions) {
             case MONEY -> List.of(CURRENCY, AMOUNT.desc(), SINCE, ID);
             case CAUSE -> List.of(CAUSE, SINCE, ID);
         };
-        return transactions.read(sql -> sql.selectFrom(Reviews.oldestOpenReviews(sql, LISTED_WAIT_REASONS, null, null))
+        return transactions.read(tx -> tx.selectFrom(Reviews.oldestOpenReviews(tx, LISTED_WAIT_REASONS, null, null))
                 .where(equalIfGiven(CAUSE, cause))
                 .orderBy(fields)
                 .limit(limit)
@@ -104,7 +104,7 @@ public record WorkList(Transactions transactions) {
                 .and(REFUND_JOBS.BATCH_STATUS.eq(WaitsFor.Review.PREFIX + reason))
                 .orderBy(REFUND_JOBS.ID)
                 .limit(WaitingRefunds.MAX_PER_GROUP);
-        return transactions.read(sql -> sql.selectFrom(Reviews.manualReviewsAmong(refunds))
+        return transactions.read(tx -> tx.selectFrom(Reviews.manualReviewsAmong(refunds))
                 .where(CAUSE.eq(reason))
                 .orderBy(SINCE, ID)
                 .limit(limit)
@@ -117,8 +117,8 @@ public record WorkList(Transactions transactions) {
      */
     public List<OpenReview> awaitingDecision(
             @Nullable String reason, @Nullable String provider, @Nullable PageCursor after, int limit) {
-        return transactions.read(sql -> sql.selectFrom(
-                        Reviews.oldestOpenReviews(sql, Set.of(new WaitsFor.Held(HoldReason.APPROVAL)), provider, after))
+        return transactions.read(tx -> tx.selectFrom(
+                        Reviews.oldestOpenReviews(tx, Set.of(new WaitsFor.Held(HoldReason.APPROVAL)), provider, after))
                 .where(equalIfGiven(REASON, reason), equalIfGiven(PROVIDER, provider))
                 .and(PageCursor.newerThan(after, SINCE, ID))
                 .orderBy(SINCE, ID)
@@ -129,9 +129,9 @@ public record WorkList(Transactions transactions) {
     /** Null if the refund does not wait for an operator. */
     public @Nullable OpenReview find(RefundKey key) {
         return transactions
-                .read(sql -> Optional.ofNullable(Jobs.find(sql, key))
+                .read(tx -> Optional.ofNullable(Jobs.find(tx, key))
                         .map(refund -> Reviews.openReviewsOf(refund, LISTED_WAIT_REASONS))
-                        .flatMap(entries -> sql.selectFrom(entries).limit(1).fetchOptionalInto(OpenReview.class)))
+                        .flatMap(entries -> tx.selectFrom(entries).limit(1).fetchOptionalInto(OpenReview.class)))
                 .orElse(null);
     }
 
@@ -144,7 +144,7 @@ public record WorkList(Transactions transactions) {
         if (ids.isEmpty()) {
             return Set.of();
         }
-        return transactions.read(sql -> sql
+        return transactions.read(tx -> tx
                 .select(REFUND_JOBS.ID)
                 .select(PAYMENTS.fields())
                 .from(REFUND_JOBS)
@@ -161,8 +161,8 @@ public record WorkList(Transactions transactions) {
 
     public List<Total> totals() {
         Field<String> cause = CAUSE.as("cause");
-        return transactions.read(sql -> sql.select(cause, CURRENCY, DSL.count(), DSL.sum(AMOUNT))
-                .from(Reviews.oldestOpenReviews(sql, LISTED_WAIT_REASONS, null, null))
+        return transactions.read(tx -> tx.select(cause, CURRENCY, DSL.count(), DSL.sum(AMOUNT))
+                .from(Reviews.oldestOpenReviews(tx, LISTED_WAIT_REASONS, null, null))
                 .groupBy(cause, CURRENCY)
                 .orderBy(cause, CURRENCY)
                 .fetch(Records.mapping(Total::new)));
@@ -170,17 +170,17 @@ public record WorkList(Transactions transactions) {
 
     /** Takes returned and unpaid refunds off the list, and writes the audit log. Ignores ids of other refunds. Returns how many it took off. */
     public int markHandled(List<Long> ids, String operator, String reason) {
-        return transactions.write(sql -> {
-            List<RefundJobsRecord> open = sql.selectFrom(REFUND_JOBS)
+        return transactions.write(tx -> {
+            List<RefundJobsRecord> open = tx.selectFrom(REFUND_JOBS)
                     .where(REFUND_JOBS.ID.in(ids), REFUND_JOBS.WAITS_FOR.in(WaitsFor.followUps()))
                     .and(VisibleCallers.condition(REFUND_JOBS.CALLER))
                     .orderBy(REFUND_JOBS.ID)
                     .fetch();
             int handled = 0;
             for (RefundJobsRecord row : open) {
-                if (Jobs.markHandled(sql, row.getId())) {
+                if (Jobs.markHandled(tx, row.getId())) {
                     OperatorActions.record(
-                            sql, new Action(operator, Kind.HANDLE_RETURN, ActionTarget.refund(row), null, reason));
+                            tx, new Action(operator, Kind.HANDLE_RETURN, ActionTarget.refund(row), null, reason));
                     handled++;
                 }
             }

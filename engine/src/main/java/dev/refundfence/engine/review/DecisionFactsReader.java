@@ -1,4 +1,5 @@
 package dev.refundfence.engine.review;
+import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
@@ -51,25 +52,24 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
 /** Loads everything that the rules of review decide on. It writes nothing, and its number of queries does not grow with a payment's past. */
 final class DecisionFactsReader {
 
     private final SubjectRows rows;
-    private final DSLContext sql;
+    private final Tx tx;
     private final PaymentsRecord payment;
 
     DecisionFactsReader(SubjectRows rows) {
         this.rows = rows;
-        this.sql = rows.sql();
+        this.tx = rows.tx();
         this.payment = rows.payment();
     }
 
     /** The facts to decide on. The rows must have been read under the payment's lock. */
     DecisionFacts readLocked() {
-        return toFacts(rows.lockPayment().allBooks(), new RelatedRows(sql, List.of(rows)));
+        return toFacts(rows.lockPayment().allBooks(), new RelatedRows(tx, List.of(rows)));
     }
 
     /**
@@ -80,15 +80,15 @@ final class DecisionFactsReader {
      * @param suggestion the details to prefill in a form; only the provider's refund ID may be set
      */
     static List<Displayed> readWithoutLock(
-            DSLContext sql, Caller caller, List<Subject> subjects, Function<DecisionFacts, Details> suggestion) {
-        Map<Subject, SubjectRows> found = readRows(sql, caller, subjects);
+            Tx tx, Caller caller, List<Subject> subjects, Function<DecisionFacts, Details> suggestion) {
+        Map<Subject, SubjectRows> found = readRows(tx, caller, subjects);
         if (found.isEmpty()) {
             return List.of();
         }
         Map<String, PaymentsRecord> payments = new HashMap<>();
         found.values().forEach(rows -> payments.put(rows.payment().getPaymentId(), rows.payment()));
-        Map<String, CompleteBooks> books = PaymentTables.readBooks(sql, caller.value(), List.copyOf(payments.values()));
-        var related = new RelatedRows(sql, List.copyOf(found.values()));
+        Map<String, CompleteBooks> books = PaymentTables.readBooks(tx, caller.value(), List.copyOf(payments.values()));
+        var related = new RelatedRows(tx, List.copyOf(found.values()));
         Map<Subject, DecisionFacts> facts = new HashMap<>();
         found.forEach((subject, rows) -> {
             CompleteBooks own = Objects.requireNonNull(books.get(rows.payment().getPaymentId()));
@@ -96,7 +96,7 @@ final class DecisionFactsReader {
         });
         Map<Subject, Details> suggested = new HashMap<>();
         facts.forEach((subject, own) -> suggested.put(subject, suggestion.apply(own)));
-        Map<List<String>, OutflowsRecord> named = readProviderRefunds(sql, suggested.values());
+        Map<List<String>, OutflowsRecord> named = readProviderRefunds(tx, suggested.values());
         List<Displayed> displayed = new ArrayList<>();
         found.forEach((subject, rows) -> {
             Details details = Objects.requireNonNull(suggested.get(subject));
@@ -117,20 +117,20 @@ final class DecisionFactsReader {
     record Displayed(Subject subject, PaymentsRecord payment, DecisionFacts facts, LoadedDetails suggested) {}
 
     /** By provider, account and the provider's id. */
-    private static Map<List<String>, OutflowsRecord> readProviderRefunds(DSLContext sql, Collection<Details> details) {
+    private static Map<List<String>, OutflowsRecord> readProviderRefunds(Tx tx, Collection<Details> details) {
         List<String> ids = details.stream()
                 .flatMap(each -> Stream.ofNullable(each.providerRefundId()))
                 .toList();
         return ids.isEmpty()
                 ? Map.of()
-                : sql.selectFrom(OUTFLOWS.forceIndex("uk_outflows_once"))
+                : tx.selectFrom(OUTFLOWS.forceIndex("uk_outflows_once"))
                         .where(OUTFLOWS.REFERENCE.in(ids), OUTFLOWS.KIND.eq(OutflowKind.REFUND))
                         .fetchMap(
                                 row -> List.of(row.getProvider(), row.getProviderAccount(), row.getReference()),
                                 row -> row);
     }
 
-    private static Map<Subject, SubjectRows> readRows(DSLContext sql, Caller caller, List<Subject> subjects) {
+    private static Map<Subject, SubjectRows> readRows(Tx tx, Caller caller, List<Subject> subjects) {
         List<RefundKey> keys = new ArrayList<>();
         Set<String> paymentIds = new HashSet<>();
         for (Subject subject : subjects) {
@@ -139,21 +139,21 @@ final class DecisionFactsReader {
                 case Subject.OfPayment payment -> paymentIds.add(payment.paymentId());
             }
         }
-        List<RefundJobsRecord> refunds = keys.isEmpty() ? List.of() : sql.fetch(REFUND_JOBS, Jobs.hasAnyKey(keys));
+        List<RefundJobsRecord> refunds = keys.isEmpty() ? List.of() : tx.fetch(REFUND_JOBS, Jobs.hasAnyKey(keys));
         refunds.forEach(refund -> paymentIds.add(refund.getPaymentId()));
-        Map<String, PaymentsRecord> payments = PaymentTables.findAll(sql, caller.value(), paymentIds).stream()
+        Map<String, PaymentsRecord> payments = PaymentTables.findAll(tx, caller.value(), paymentIds).stream()
                 .collect(Collectors.toMap(PaymentsRecord::getPaymentId, payment -> payment));
         Map<Subject, SubjectRows> found = new HashMap<>();
         payments.forEach(
-                (id, payment) -> found.put(new Subject.OfPayment(caller, id), new SubjectRows(sql, payment, null)));
+                (id, payment) -> found.put(new Subject.OfPayment(caller, id), new SubjectRows(tx, payment, null)));
         found.keySet().retainAll(Set.copyOf(subjects));
         List<RefundJobsRecord> withPayment = refunds.stream()
                 .filter(refund -> payments.containsKey(refund.getPaymentId()))
                 .toList();
-        for (RefundHistory history : RefundHistory.readAll(sql, withPayment)) {
+        for (RefundHistory history : RefundHistory.readAll(tx, withPayment)) {
             RefundJobsRecord refund = history.row();
             PaymentsRecord payment = Objects.requireNonNull(payments.get(refund.getPaymentId()));
-            found.put(new Subject.OfRefund(Jobs.key(refund)), new SubjectRows(sql, payment, history));
+            found.put(new Subject.OfRefund(Jobs.key(refund)), new SubjectRows(tx, payment, history));
         }
         return found;
     }
@@ -198,7 +198,7 @@ final class DecisionFactsReader {
         if (to == null) {
             return null;
         }
-        LockedPayment sameId = LockedPayment.lock(sql, to.value(), payment.getPaymentId());
+        LockedPayment sameId = LockedPayment.lock(tx, to.value(), payment.getPaymentId());
         return new MoveRules.Facts(
                 VisibleCallers.isVisible(to.value()),
                 sameId != null && !PaymentTables.toPayment(sameId.row()).isMovedAway());
@@ -206,7 +206,7 @@ final class DecisionFactsReader {
 
     /** Whether the account has a refund whose payment is still unknown, and which a payment read at {@code askedAt} may have missed. */
     boolean isRefundWithoutPaymentAwaited(ProviderContract contract, Instant askedAt) {
-        return RefundsWithoutPayment.ofAccount(sql, rows.refundRow()).mustWaitForTheirPaymentIds(contract, askedAt);
+        return RefundsWithoutPayment.ofAccount(tx, rows.refundRow()).mustWaitForTheirPaymentIds(contract, askedAt);
     }
 
     private DecisionFacts.DisputeState toDisputes(List<DisputeReportsRecord> reports) {
@@ -280,7 +280,7 @@ final class DecisionFactsReader {
     private LoadedDetails.@Nullable ProviderRefund readProviderRefund(@Nullable String id) {
         RefundJobsRecord refund = rows.refundRow();
         return toProviderRefund(
-                id == null ? null : Outflows.findRefund(sql, refund.getProvider(), refund.getProviderAccount(), id));
+                id == null ? null : Outflows.findRefund(tx, refund.getProvider(), refund.getProviderAccount(), id));
     }
 
     private static LoadedDetails.@Nullable ProviderRefund toProviderRefund(@Nullable OutflowsRecord row) {
@@ -297,8 +297,8 @@ final class DecisionFactsReader {
         if (outflow == null || outflow.paysRefundId() == null) {
             return null;
         }
-        RefundJobsRecord paid = sql.fetchSingle(REFUND_JOBS, REFUND_JOBS.ID.eq(outflow.paysRefundId()));
-        return toSendHistory(RefundHistory.read(sql, paid));
+        RefundJobsRecord paid = tx.fetchSingle(REFUND_JOBS, REFUND_JOBS.ID.eq(outflow.paysRefundId()));
+        return toSendHistory(RefundHistory.read(tx, paid));
     }
 
     private static SendHistory toSendHistory(RefundHistory history) {

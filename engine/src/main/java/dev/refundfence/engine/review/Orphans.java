@@ -1,4 +1,5 @@
 package dev.refundfence.engine.review;
+import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.DISMISSED_ORPHANS;
 import static dev.refundfence.engine.schema.Tables.OBSERVATION_MATCHES;
@@ -17,7 +18,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import org.jooq.Condition;
-import org.jooq.DSLContext;
 import org.jooq.SortOrder;
 import org.jooq.Table;
 import org.jooq.impl.DSL;
@@ -101,17 +101,17 @@ public final class Orphans {
     public record Page(List<Orphan> items, @Nullable Long next) {}
 
     /** How many of the newest {@link #SCAN_LIMIT} provider reports that are linked to none of our refunds are open orphans. */
-    public static int countRecent(DSLContext sql) {
-        return sql.fetchCount(
-                OBSERVATIONS_VIA_JOB_INDEX, PROVIDER_OBSERVATIONS.ID.gt(idBeforeRecentScan(sql)), IS_OPEN);
+    public static int countRecent(Tx tx) {
+        return tx.fetchCount(
+                OBSERVATIONS_VIA_JOB_INDEX, PROVIDER_OBSERVATIONS.ID.gt(idBeforeRecentScan(tx)), IS_OPEN);
     }
 
-    static long idBeforeRecentScan(DSLContext sql) {
-        return Objects.requireNonNullElse(idBeyondScanLimit(sql, DSL.noCondition(), SortOrder.DESC), 0L);
+    static long idBeforeRecentScan(Tx tx) {
+        return Objects.requireNonNullElse(idBeyondScanLimit(tx, DSL.noCondition(), SortOrder.DESC), 0L);
     }
 
-    private static @Nullable Long idBeyondScanLimit(DSLContext sql, Condition start, SortOrder order) {
-        return sql.select(PROVIDER_OBSERVATIONS.ID)
+    private static @Nullable Long idBeyondScanLimit(Tx tx, Condition start, SortOrder order) {
+        return tx.select(PROVIDER_OBSERVATIONS.ID)
                 .from(OBSERVATIONS_VIA_JOB_INDEX)
                 .where(PROVIDER_OBSERVATIONS.JOB_ID.isNull(), start)
                 .orderBy(PROVIDER_OBSERVATIONS.ID.sort(order))
@@ -120,9 +120,9 @@ public final class Orphans {
                 .fetchOne(PROVIDER_OBSERVATIONS.ID);
     }
 
-    static Page page(DSLContext sql, long after, int limit) {
-        Long end = idBeyondScanLimit(sql, PROVIDER_OBSERVATIONS.ID.gt(after), SortOrder.ASC);
-        List<Orphan> items = sql.select(Reviews.OBSERVATION_COLUMNS)
+    static Page page(Tx tx, long after, int limit) {
+        Long end = idBeyondScanLimit(tx, PROVIDER_OBSERVATIONS.ID.gt(after), SortOrder.ASC);
+        List<Orphan> items = tx.select(Reviews.OBSERVATION_COLUMNS)
                 .select(PROVIDER_OBSERVATIONS.PROVIDER_ACCOUNT.as("account"))
                 .from(OBSERVATIONS_VIA_JOB_INDEX)
                 .where(IS_OPEN)
@@ -135,8 +135,8 @@ public final class Orphans {
                 items, items.size() < limit ? end : Long.valueOf(items.getLast().id()));
     }
 
-    public static int dismiss(DSLContext sql, List<Long> ids, String operator, String reason) {
-        var open = sql.select(
+    public static int dismiss(Tx tx, List<Long> ids, String operator, String reason) {
+        var open = tx.select(
                         PROVIDER_OBSERVATIONS.ID,
                         PROVIDER_OBSERVATIONS.PROVIDER,
                         PROVIDER_OBSERVATIONS.PROVIDER_REFUND_ID)
@@ -146,7 +146,7 @@ public final class Orphans {
                 .fetch();
         int dismissed = 0;
         for (var orphan : open) {
-            int inserted = sql.insertInto(DISMISSED_ORPHANS)
+            int inserted = tx.insertInto(DISMISSED_ORPHANS)
                     .set(DISMISSED_ORPHANS.OBSERVATION_ID, orphan.value1())
                     .set(DISMISSED_ORPHANS.DISMISSED_BY, operator)
                     .set(DISMISSED_ORPHANS.AT, DatabaseClock.NOW)
@@ -154,7 +154,7 @@ public final class Orphans {
                     .execute();
             if (inserted > 0) {
                 String detail = orphan.value2() + (orphan.value3() == null ? "" : ", " + orphan.value3());
-                OperatorActions.record(sql, new Action(operator, Kind.DISMISS_ORPHAN, null, detail, reason));
+                OperatorActions.record(tx, new Action(operator, Kind.DISMISS_ORPHAN, null, detail, reason));
                 dismissed++;
             }
         }

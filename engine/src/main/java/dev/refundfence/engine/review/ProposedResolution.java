@@ -1,4 +1,5 @@
 package dev.refundfence.engine.review;
+import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 import static dev.refundfence.engine.schema.Tables.REVIEW_RESOLUTIONS;
@@ -23,7 +24,6 @@ import dev.refundfence.engine.types.ProposalStatus;
 import dev.refundfence.engine.types.Resolution;
 import java.time.Instant;
 import java.util.Objects;
-import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
 /** An operator's decision, waiting or applied: a row of {@code review_resolutions}. It changes only under its payment's lock. */
@@ -31,7 +31,7 @@ record ProposedResolution(ReviewResolutionsRecord row) {
 
     static ProposedResolution add(
             SubjectRows rows, DecisionFacts facts, Proposal proposal, String requestHash, MoneyEffect effect) {
-        ReviewResolutionsRecord row = rows.sql().newRecord(REVIEW_RESOLUTIONS);
+        ReviewResolutionsRecord row = rows.tx().newRecord(REVIEW_RESOLUTIONS);
         RefundHistory job = rows.job();
         Details details = proposal.details();
         row.setCaller(rows.payment().getCaller());
@@ -64,20 +64,20 @@ record ProposedResolution(ReviewResolutionsRecord row) {
         row.setEvidence(proposal.justification().evidence());
         row.setReason(proposal.justification().reason());
         row.setProposedBy(proposal.proposedBy());
-        row.setProposedAt(DatabaseClock.read(rows.sql()));
+        row.setProposedAt(DatabaseClock.read(rows.tx()));
         row.insert();
         return new ProposedResolution(row);
     }
 
-    static @Nullable ProposedResolution find(DSLContext sql, long id) {
-        ReviewResolutionsRecord row = sql.fetchOne(REVIEW_RESOLUTIONS, REVIEW_RESOLUTIONS.ID.eq(id));
+    static @Nullable ProposedResolution find(Tx tx, long id) {
+        ReviewResolutionsRecord row = tx.fetchOne(REVIEW_RESOLUTIONS, REVIEW_RESOLUTIONS.ID.eq(id));
         return row == null ? null : new ProposedResolution(row);
     }
 
-    Subject subject(DSLContext sql) {
+    Subject subject(Tx tx) {
         return row.getJobId() == null
                 ? new Subject.OfPayment(new Caller(row.getCaller()), row.getPaymentId())
-                : new Subject.OfRefund(Jobs.key(sql.fetchSingle(REFUND_JOBS, REFUND_JOBS.ID.eq(row.getJobId()))));
+                : new Subject.OfRefund(Jobs.key(tx.fetchSingle(REFUND_JOBS, REFUND_JOBS.ID.eq(row.getJobId()))));
     }
 
     /** The row's present values, for the rules. */
@@ -141,7 +141,7 @@ record ProposedResolution(ReviewResolutionsRecord row) {
                 ? new ActionTarget(row.getCaller(), null, row.getPaymentId(), amount)
                 : ActionTarget.refund(Jobs.key(job.row()), amount);
         OperatorActions.record(
-                rows.sql(),
+                rows.tx(),
                 new Action(operator, kind, about, row.getResolution().word(), reason, row.getEvidence()));
     }
 

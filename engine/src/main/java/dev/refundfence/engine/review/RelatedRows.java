@@ -1,4 +1,5 @@
 package dev.refundfence.engine.review;
+import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.CASES;
 import static dev.refundfence.engine.schema.Tables.OPERATION_KEYS;
@@ -30,7 +31,6 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jooq.Condition;
-import org.jooq.DSLContext;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
@@ -50,7 +50,7 @@ final class RelatedRows {
     private final Map<String, Integer> disputeLines;
 
     /** {@code subjects}: at least one, and all of one caller. */
-    RelatedRows(DSLContext sql, List<SubjectRows> subjects) {
+    RelatedRows(Tx tx, List<SubjectRows> subjects) {
         String caller = subjects.getFirst().payment().getCaller();
         List<String> paymentIds = paymentIds(subjects.stream());
         List<String> paymentsAsSubjects = paymentIds(subjects.stream().filter(subject -> subject.job() == null));
@@ -60,27 +60,27 @@ final class RelatedRows {
                 .toList();
         List<Long> refundIds = refunds.stream().map(RefundJobsRecord::getId).toList();
 
-        List<CasesRecord> cases = sql.fetch(
+        List<CasesRecord> cases = tx.fetch(
                         CASES.forceIndex("uk_cases_once"), CASES.CALLER.eq(caller), CASES.PAYMENT_ID.in(paymentIds))
                 .sortAsc(CASES.ID);
         casesByPayment = cases.stream().collect(Collectors.groupingBy(CasesRecord::getPaymentId));
-        operationKeysOfCases = readOperationKeys(sql, cases);
+        operationKeysOfCases = readOperationKeys(tx, cases);
         disputeReports = DisputeReports.findAll(
-                sql, subjects.stream().map(SubjectRows::payment).toList());
-        resolutionsByPayment = sql.selectFrom(REVIEW_RESOLUTIONS.forceIndex("ix_review_resolutions_payment"))
+                tx, subjects.stream().map(SubjectRows::payment).toList());
+        resolutionsByPayment = tx.selectFrom(REVIEW_RESOLUTIONS.forceIndex("ix_review_resolutions_payment"))
                 .where(REVIEW_RESOLUTIONS.CALLER.eq(caller), REVIEW_RESOLUTIONS.PAYMENT_ID.in(paymentIds))
                 .and(REVIEW_RESOLUTIONS.JOB_ID.in(refundIds).or(REVIEW_RESOLUTIONS.JOB_ID.isNull()))
                 .fetchGroups(REVIEW_RESOLUTIONS.PAYMENT_ID, row -> row);
         approvedDigests = refunds.stream().noneMatch(RefundJobsRecord::getApprovalRequired)
                 ? Map.of()
-                : sql.select(REVIEW_RESOLUTIONS.JOB_ID, REVIEW_RESOLUTIONS.REQUEST_HASH)
+                : tx.select(REVIEW_RESOLUTIONS.JOB_ID, REVIEW_RESOLUTIONS.REQUEST_HASH)
                         .from(REVIEW_RESOLUTIONS)
                         .where(REVIEW_RESOLUTIONS.JOB_ID.in(refundIds), PaymentTables.IS_APPROVED_SEND)
                         .fetchGroups(REVIEW_RESOLUTIONS.JOB_ID, REVIEW_RESOLUTIONS.REQUEST_HASH);
-        waivedKeys = readWaivedKeys(sql, caller, refunds);
+        waivedKeys = readWaivedKeys(tx, caller, refunds);
         Condition ofPayments = OUTFLOWS.CALLER.eq(caller).and(OUTFLOWS.PAYMENT_ID.in(paymentsAsSubjects));
-        outflowWebhooks = paymentsAsSubjects.isEmpty() ? Map.of() : countOutflowWebhooks(sql, ofPayments);
-        disputeLines = paymentsAsSubjects.isEmpty() ? Map.of() : countDisputeLines(sql, ofPayments);
+        outflowWebhooks = paymentsAsSubjects.isEmpty() ? Map.of() : countOutflowWebhooks(tx, ofPayments);
+        disputeLines = paymentsAsSubjects.isEmpty() ? Map.of() : countDisputeLines(tx, ofPayments);
     }
 
     private static List<String> paymentIds(Stream<SubjectRows> subjects) {
@@ -89,35 +89,35 @@ final class RelatedRows {
                 .toList();
     }
 
-    private static Map<Long, String> readOperationKeys(DSLContext sql, List<CasesRecord> cases) {
+    private static Map<Long, String> readOperationKeys(Tx tx, List<CasesRecord> cases) {
         List<Long> refundIds = cases.stream()
                 .map(CasesRecord::getJobId)
                 .filter(Objects::nonNull)
                 .toList();
         return refundIds.isEmpty()
                 ? Map.of()
-                : sql.select(REFUND_JOBS.ID, REFUND_JOBS.OPERATION_KEY)
+                : tx.select(REFUND_JOBS.ID, REFUND_JOBS.OPERATION_KEY)
                         .from(REFUND_JOBS)
                         .where(REFUND_JOBS.ID.in(refundIds))
                         .fetchMap(REFUND_JOBS.ID, REFUND_JOBS.OPERATION_KEY);
     }
 
-    private static Set<String> readWaivedKeys(DSLContext sql, String caller, List<RefundJobsRecord> refunds) {
+    private static Set<String> readWaivedKeys(Tx tx, String caller, List<RefundJobsRecord> refunds) {
         List<String> keys = refunds.stream()
                 .filter(RefundJobsRecord::getEndedUnpaid)
                 .map(RefundJobsRecord::getOperationKey)
                 .toList();
         return keys.isEmpty()
                 ? Set.of()
-                : sql.select(OPERATION_KEYS.OPERATION_KEY)
+                : tx.select(OPERATION_KEYS.OPERATION_KEY)
                         .from(OPERATION_KEYS)
                         .where(OPERATION_KEYS.CALLER.eq(caller), OPERATION_KEYS.OPERATION_KEY.in(keys))
                         .and(OPERATION_KEYS.WAIVED.isTrue())
                         .fetchSet(OPERATION_KEYS.OPERATION_KEY);
     }
 
-    private static Map<String, Integer> countOutflowWebhooks(DSLContext sql, Condition ofPayments) {
-        return sql.select(OUTFLOWS.PAYMENT_ID, DSL.count())
+    private static Map<String, Integer> countOutflowWebhooks(Tx tx, Condition ofPayments) {
+        return tx.select(OUTFLOWS.PAYMENT_ID, DSL.count())
                 .from(OUTFLOWS)
                 .join(PROVIDER_OBSERVATIONS)
                 .on(PROVIDER_OBSERVATIONS.PROVIDER.eq(OUTFLOWS.PROVIDER))
@@ -128,8 +128,8 @@ final class RelatedRows {
                 .fetchMap(OUTFLOWS.PAYMENT_ID, DSL.count());
     }
 
-    private static Map<String, Integer> countDisputeLines(DSLContext sql, Condition ofPayments) {
-        return sql.select(OUTFLOWS.PAYMENT_ID, DSL.count())
+    private static Map<String, Integer> countDisputeLines(Tx tx, Condition ofPayments) {
+        return tx.select(OUTFLOWS.PAYMENT_ID, DSL.count())
                 .from(OUTFLOWS)
                 .join(SETTLEMENT_LINES)
                 .on(SETTLEMENT_LINES.PROVIDER_REFUND_ID.eq(OUTFLOWS.REFERENCE))

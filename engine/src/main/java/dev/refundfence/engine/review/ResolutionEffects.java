@@ -1,4 +1,5 @@
 package dev.refundfence.engine.review;
+import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.CASES;
 
@@ -34,7 +35,6 @@ import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.refund.RefundState;
 import java.util.List;
 import java.util.Objects;
-import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,22 +54,22 @@ record ResolutionEffects(
             if (!transfer.outflow().lowersBalance()) {
                 transfer.setStatus(new OutflowStatus(OutflowState.REPORTED, null, false, null));
             }
-            EvidenceApplier.saveOutflow(sql(), locked, transfer, resolution.word());
+            EvidenceApplier.saveOutflow(tx(), locked, transfer, resolution.word());
         }
     }
 
     /** Marks the decision as applied and makes its changes. {@code approver} is null if no approval was needed. */
     ResolutionResult apply(@Nullable String approver) {
-        proposed.markApplied(approver, DatabaseClock.read(sql()));
+        proposed.markApplied(approver, DatabaseClock.read(tx()));
         ReviewResolutionsRecord row = proposed.row();
         switch (proposed.resolution()) {
             case CONFIRM_OUTFLOW -> {
-                LockedOutflow outflow = LockedOutflow.lock(sql(), row.getOutflowId());
+                LockedOutflow outflow = LockedOutflow.lock(tx(), row.getOutflowId());
                 saveOutflowInDecidedState(outflow, OutflowState.CONFIRMED);
-                EvidenceApplier.onOutflowConfirmedByOperators(sql(), outflow.outflow());
+                EvidenceApplier.onOutflowConfirmedByOperators(tx(), outflow.outflow());
             }
             case DISMISS_OUTFLOW ->
-                saveOutflowInDecidedState(LockedOutflow.lock(sql(), row.getOutflowId()), OutflowState.REVERSED);
+                saveOutflowInDecidedState(LockedOutflow.lock(tx(), row.getOutflowId()), OutflowState.REVERSED);
             case RECORD_TRANSFER -> saveOutflowInDecidedState(lockOrAddTransfer(), OutflowState.CONFIRMED);
             case ACCEPT_DIFFERENCE -> acceptCase(row.getCaseId());
             case CLOSE_DISPUTE -> closeDispute(row.getDisputeId(), row.getMovedMinor());
@@ -92,7 +92,7 @@ record ResolutionEffects(
                 row.getPaymentId(),
                 rules.facts().payment().captured());
         OperatorActions.record(
-                sql(),
+                tx(),
                 new OperatorActions.Action(
                         operator,
                         OperatorActions.Kind.MOVE_PAYMENT,
@@ -102,7 +102,7 @@ record ResolutionEffects(
     }
 
     private void acceptCase(long caseId) {
-        sql().update(CASES).set(CASES.ACCEPTED, true).where(CASES.ID.eq(caseId)).execute();
+        tx().update(CASES).set(CASES.ACCEPTED, true).where(CASES.ID.eq(caseId)).execute();
         DecisionFacts facts = rules.facts();
         DecisionFacts.Case accepted = Objects.requireNonNull(facts.findCase(caseId));
         if (accepted.stored().reason() == CaseReason.PAYMENT_UNREAD) {
@@ -119,7 +119,7 @@ record ResolutionEffects(
     private void closeDispute(String disputeId, @Nullable Long lostMinor) {
         LockedPayment payment = payment();
         if (lostMinor != null) {
-            LockedOutflow loss = LockedOutflow.lockOrAdd(sql(), operatorOrigin(), OutflowKind.DISPUTE, disputeId);
+            LockedOutflow loss = LockedOutflow.lockOrAdd(tx(), operatorOrigin(), OutflowKind.DISPUTE, disputeId);
             loss.setPayment(payment.row());
             loss.setAmount(new Money(lostMinor, payment.row().getCurrency()));
             loss.setStatus(loss.outflow().status().withoutPendingProof());
@@ -136,7 +136,7 @@ record ResolutionEffects(
                         ? before.afterOperatorsConfirmRefund(rules.contract(), outflow.now())
                         : before.afterOperatorDecision(state));
         EvidenceApplier.saveOutflow(
-                sql(), locked, outflow, proposed.resolution().word());
+                tx(), locked, outflow, proposed.resolution().word());
     }
 
     private void applyToRefund(LockedRefund refund, String actor) {
@@ -159,7 +159,7 @@ record ResolutionEffects(
             case CONFIRM_NOTHING_MOVED -> {
                 Outflow pending = rules.stuckPendingOutflow();
                 if (pending != null) {
-                    LockedOutflow outflow = LockedOutflow.lock(sql(), pending.id());
+                    LockedOutflow outflow = LockedOutflow.lock(tx(), pending.id());
                     // Record "not found" as the provider's latest status. If the provider lists the refund again, even
                     // as pending, it is deducted from the balance again.
                     if (rules.contract().lookup().findsRefundsMadeElsewhere()) {
@@ -195,7 +195,7 @@ record ResolutionEffects(
         RefundJobsRecord row = refund.row();
         String id = Objects.requireNonNull(proposed.details().providerRefundId());
         Money moved = proposed.details().movedOrRequested(Jobs.amount(row));
-        LockedOutflow outflow = LockedOutflow.lockOrAdd(sql(), operatorOrigin(), OutflowKind.REFUND, id);
+        LockedOutflow outflow = LockedOutflow.lockOrAdd(tx(), operatorOrigin(), OutflowKind.REFUND, id);
         outflow.recordAsPayoutOf(row, refund.state() == RefundState.SUCCEEDED ? row.getClosedAt() : refund.now());
         // If the provider has confirmed an amount meanwhile, keep it. Operators are then asked about any difference.
         if (outflow.outflow().status().proven() == null) {
@@ -215,10 +215,10 @@ record ResolutionEffects(
         RefundHistory job = rows.job();
         List<Outflow> made = job == null ? List.of() : facts.outflowsPayingRefund(OutflowKind.TRANSFER);
         if (!made.isEmpty()) {
-            return LockedOutflow.lock(sql(), made.getFirst().id());
+            return LockedOutflow.lock(tx(), made.getFirst().id());
         }
         LockedOutflow transfer = LockedOutflow.lockOrAdd(
-                sql(),
+                tx(),
                 operatorOrigin(),
                 OutflowKind.TRANSFER,
                 Outflow.transferReference(proposed.row().getId()));
@@ -242,7 +242,7 @@ record ResolutionEffects(
         return rows.lockPayment();
     }
 
-    private DSLContext sql() {
-        return rows.sql();
+    private Tx tx() {
+        return rows.tx();
     }
 }

@@ -1,4 +1,6 @@
 package dev.refundfence.engine.review;
+import dev.refundfence.engine.db.Tx;
+import dev.refundfence.engine.types.ProviderDirectory;
 
 import static dev.refundfence.engine.schema.Tables.REVIEW_RESOLUTIONS;
 
@@ -51,7 +53,6 @@ import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -71,25 +72,24 @@ public final class Resolutions {
             "the refund or its payment has changed since you loaded it, or another decision was made; reload and try again");
 
     private final Transactions transactions;
-    private final Function<String, @Nullable ProviderContract> contracts;
+    private final ProviderDirectory providers;
     private final Function<PaymentQuery, PaymentRead> paymentReader;
     private final OperatorPermissions permissions;
     private final DailyLimits limits;
 
     /**
-     * @param contracts what a provider guarantees, by its name; null for a provider that is not configured here
      * @param paymentReader reads a payment at its provider and stores what that shows; called outside any transaction
      */
     public Resolutions(
             Transactions transactions,
-            Function<String, @Nullable ProviderContract> contracts,
+            ProviderDirectory providers,
             Function<PaymentQuery, PaymentRead> paymentReader,
             OperatorPermissions permissions,
             DailyLimits limits) {
         this.limits = limits;
         this.paymentReader = paymentReader;
         this.transactions = transactions;
-        this.contracts = contracts;
+        this.providers = providers;
         this.permissions = permissions;
     }
 
@@ -121,17 +121,17 @@ public final class Resolutions {
         Map<Caller, List<Subject>> byCaller = subjects.stream()
                 .filter(subject -> VisibleCallers.isVisible(subject.caller().value()))
                 .collect(Collectors.groupingBy(Subject::caller));
-        return transactions.read(sql -> {
+        return transactions.read(tx -> {
             List<DecisionFactsReader.Displayed> found = byCaller.entrySet().stream()
                     .flatMap(own ->
                             DecisionFactsReader.readWithoutLock(
-                                    sql, own.getKey(), own.getValue(), this::suggestedDetails)
+                                    tx, own.getKey(), own.getValue(), this::suggestedDetails)
                                     .stream())
                     .toList();
             Function<PaymentsRecord, SingleOperatorAllowance> allowances = permissions
                     .alone()
                     .allowances(
-                            sql,
+                            tx,
                             found.stream()
                                     .map(DecisionFactsReader.Displayed::payment)
                                     .toList());
@@ -157,15 +157,15 @@ public final class Resolutions {
      * Returns zero if there is no such payment. Takes no lock.
      */
     public long aloneUpToMinor(Subject.OfPayment payment) {
-        return transactions.read(sql -> {
-            PaymentsRecord row = PaymentTables.find(sql, payment.caller().value(), payment.paymentId());
+        return transactions.read(tx -> {
+            PaymentsRecord row = PaymentTables.find(tx, payment.caller().value(), payment.paymentId());
             return row == null
                     ? 0
                     : permissions
                             .alone()
-                            .allowances(sql, List.of(row))
+                            .allowances(tx, List.of(row))
                             .apply(row)
-                            .leftMinor(PaymentTables.readBooks(sql, row), null);
+                            .leftMinor(PaymentTables.readBooks(tx, row), null);
         });
     }
 
@@ -174,15 +174,15 @@ public final class Resolutions {
         if (!permissions.hasRole(proposal.proposedBy(), OperatorPermissions.Role.REVIEWER)) {
             return new Rejected(Obstacle.ROLE_MISSING, "making a decision requires the reviewer role");
         }
-        ResolutionResult result = runDecision(null, (sql, read) -> {
+        ResolutionResult result = runDecision(null, (tx, read) -> {
             Subject subject = proposal.subject();
-            LockedSubject locked = VisibleCallers.isVisible(subject.caller().value()) ? lock(sql, subject, read) : null;
+            LockedSubject locked = VisibleCallers.isVisible(subject.caller().value()) ? lock(tx, subject, read) : null;
             if (locked == null) {
                 return rollBackWith(new Rejected(Obstacle.NOT_FOUND, "no such refund or payment"));
             }
             DecisionFacts facts = locked.facts();
             String hash = Sha256.hex(proposal.toString());
-            ReviewResolutionsRecord same = sql.fetchOne(
+            ReviewResolutionsRecord same = tx.fetchOne(
                     REVIEW_RESOLUTIONS,
                     locked.rows().resolutionsAboutSubject(),
                     REVIEW_RESOLUTIONS.REQUEST_HASH.eq(hash));
@@ -261,7 +261,7 @@ public final class Resolutions {
                 && resolution != Resolution.RECORD_TRANSFER
                 && tryToCountAlone(locked, resolution, details);
         locked.rows()
-                .sql()
+                .tx()
                 .update(REVIEW_RESOLUTIONS)
                 .set(REVIEW_RESOLUTIONS.STATUS, ProposalStatus.OUTDATED)
                 .where(locked.rows().resolutionsAboutSubject(), REVIEW_RESOLUTIONS.STATUS.eq(ProposalStatus.WAITING))
@@ -280,7 +280,7 @@ public final class Resolutions {
         }
         effects.reserveProposedTransfer();
         // The proposal and its transfer have changed the facts. The approval is checked against the new ones.
-        locked.rows().lockPayment().flush();
+        locked.rows().lockPayment().recount();
         stored.row().setVersion(locked.reader().readLocked().version());
         stored.row().update();
         return new AwaitingApproval(stored.row().getId());
@@ -391,15 +391,15 @@ public final class Resolutions {
 
     private ResolutionResult withLockedProposal(
             long id, BiFunction<LockedSubject, ProposedResolution, TransactionResult<DecisionStep>> action) {
-        return runDecision(null, (sql, read) -> {
-            ProposedResolution found = ProposedResolution.find(sql, id);
+        return runDecision(null, (tx, read) -> {
+            ProposedResolution found = ProposedResolution.find(tx, id);
             if (found == null || !VisibleCallers.isVisible(found.row().getCaller())) {
                 return rollBackWith(new Rejected(Obstacle.NOT_FOUND, "no proposal has this ID"));
             }
 
-            LockedSubject locked = Objects.requireNonNull(lock(sql, found.subject(sql), read));
+            LockedSubject locked = Objects.requireNonNull(lock(tx, found.subject(tx), read));
             // Read the proposal again, because its status may have changed while we waited for the lock.
-            return action.apply(locked, Objects.requireNonNull(ProposedResolution.find(sql, id)));
+            return action.apply(locked, Objects.requireNonNull(ProposedResolution.find(tx, id)));
         });
     }
 
@@ -434,7 +434,7 @@ public final class Resolutions {
         }
         PaymentQuery query = reads.requiredQuery(resolution, isApproval);
         if (query != null && locked.read() == null) {
-            return new ReadFirst(query, DatabaseClock.read(locked.rows().sql()));
+            return new ReadFirst(query, DatabaseClock.read(locked.rows().tx()));
         }
         PaymentReadRules.CompletedRead read = query == null ? null : locked.read();
         boolean isRefundWithoutPaymentAwaited = reads.passesGate(resolution)
@@ -443,20 +443,20 @@ public final class Resolutions {
     }
 
     private @Nullable ResolutionRules rulesIfProviderKnown(DecisionFacts facts) {
-        ProviderContract contract = contracts.apply(facts.payment().provider());
+        ProviderContract contract = providers.contract(facts.payment().provider());
         return contract == null ? null : new ResolutionRules(facts, contract);
     }
 
     /** One try at a decision. {@code read} is null at first; after a {@link ReadFirst}, it is the payment as the provider shows it. */
     private interface DecisionTransaction {
-        TransactionResult<DecisionStep> make(DSLContext sql, PaymentReadRules.@Nullable CompletedRead read);
+        TransactionResult<DecisionStep> make(Tx tx, PaymentReadRules.@Nullable CompletedRead read);
     }
 
     private ResolutionResult runDecision(PaymentReadRules.@Nullable CompletedRead read, DecisionTransaction decision) {
         try {
-            DecisionStep step = transactions.run(sql -> {
-                RecoveryMode.requireOff(sql);
-                return decision.make(sql, read);
+            DecisionStep step = transactions.run(tx -> {
+                RecoveryMode.requireOff(tx);
+                return decision.make(tx, read);
             });
             return switch (step) {
                 case ResolutionResult result -> result;
@@ -490,19 +490,19 @@ public final class Resolutions {
         /** A reader that sees what this transaction has changed in the payment since {@link #load}. */
         DecisionFactsReader reader() {
             return new DecisionFactsReader(
-                    new SubjectRows(rows.sql(), rows.lockPayment().row(), rows.job()));
+                    new SubjectRows(rows.tx(), rows.lockPayment().row(), rows.job()));
         }
     }
 
     private static @Nullable LockedSubject lock(
-            DSLContext sql, Subject subject, PaymentReadRules.@Nullable CompletedRead read) {
+            Tx tx, Subject subject, PaymentReadRules.@Nullable CompletedRead read) {
         if (subject instanceof Subject.OfPayment(Caller caller, String paymentId)) {
-            LockedPayment payment = LockedPayment.lock(sql, caller.value(), paymentId);
-            return payment == null ? null : LockedSubject.load(null, new SubjectRows(sql, payment.row(), null), read);
+            LockedPayment payment = LockedPayment.lock(tx, caller.value(), paymentId);
+            return payment == null ? null : LockedSubject.load(null, new SubjectRows(tx, payment.row(), null), read);
         }
-        LockedRefund refund = LockedRefund.lock(sql, ((Subject.OfRefund) subject).key());
+        LockedRefund refund = LockedRefund.lock(tx, ((Subject.OfRefund) subject).key());
         return refund == null
                 ? null
-                : LockedSubject.load(refund, new SubjectRows(sql, refund.payment.row(), refund.history()), read);
+                : LockedSubject.load(refund, new SubjectRows(tx, refund.payment.row(), refund.history()), read);
     }
 }

@@ -1,4 +1,5 @@
 package dev.refundfence.engine.review;
+import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.db.Filters.equalIfGiven;
 import static dev.refundfence.engine.schema.Tables.CASES;
@@ -29,7 +30,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import org.jooq.Condition;
-import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jooq.Record;
 import org.jooq.Record1;
@@ -130,9 +130,9 @@ public final class Reviews {
      * @param after the end of the previous page; null for the first page
      */
     public static Table<?> oldestOpenReviews(
-            DSLContext sql, Set<WaitsFor> otherWaits, @Nullable String provider, @Nullable PageCursor after) {
+            Tx tx, Set<WaitsFor> otherWaits, @Nullable String provider, @Nullable PageCursor after) {
         Select<Record1<Long>> refunds = WaitingRefunds.longestWaitingIds(
-                        sql,
+                        tx,
                         group -> group.waitsFor() instanceof WaitsFor.Review || otherWaits.contains(group.waitsFor()),
                         PageCursor.newerThan(after, REFUND_JOBS.WAITING_SINCE, REFUND_JOBS.ID)
                                 .and(VisibleCallers.condition(REFUND_JOBS.CALLER)),
@@ -262,7 +262,7 @@ public final class Reviews {
     /** The proposals with these ids, waiting or not, the oldest first. */
     public List<ProposalSummary> proposals(List<Long> ids) {
         return transactions.read(
-                sql -> sql.select(REVIEW_RESOLUTIONS.asterisk(), PAYMENTS.PROVIDER, REFUND_JOBS.OPERATION_KEY)
+                tx -> tx.select(REVIEW_RESOLUTIONS.asterisk(), PAYMENTS.PROVIDER, REFUND_JOBS.OPERATION_KEY)
                         .from(REVIEW_RESOLUTIONS)
                         .join(PAYMENTS)
                         .on(matchesPaymentKey(REVIEW_RESOLUTIONS.CALLER, REVIEW_RESOLUTIONS.PAYMENT_ID))
@@ -275,10 +275,10 @@ public final class Reviews {
 
     /** A page of open orphans, oldest first; empty only at the end. {@code after} is the {@code next} of the previous page, or 0. */
     public Orphans.Page orphans(long after, int limit) {
-        return transactions.read(sql -> {
-            Orphans.Page page = Orphans.page(sql, after, limit);
+        return transactions.read(tx -> {
+            Orphans.Page page = Orphans.page(tx, after, limit);
             while (page.items().isEmpty() && page.next() != null) {
-                page = Orphans.page(sql, page.next(), limit);
+                page = Orphans.page(tx, page.next(), limit);
             }
             return page;
         });
@@ -287,12 +287,12 @@ public final class Reviews {
     /** The oldest {@code limit} open orphans among the newest {@link Orphans#SCAN_LIMIT} provider reports that have no refund of ours. */
     public List<Orphan> recentOrphans(int limit) {
         return transactions.read(
-                sql -> Orphans.page(sql, Orphans.idBeforeRecentScan(sql), limit).items());
+                tx -> Orphans.page(tx, Orphans.idBeforeRecentScan(tx), limit).items());
     }
 
     /** Takes these orphans off the list, but keeps the stored reports. Skips ids that are not open. Returns how many it dismissed. */
     public int dismissOrphans(List<Long> ids, String operator, String reason) {
-        return transactions.write(sql -> Orphans.dismiss(sql, ids, operator, reason));
+        return transactions.write(tx -> Orphans.dismiss(tx, ids, operator, reason));
     }
 
     private static Condition matchesPaymentKey(Field<String> caller, Field<String> paymentId) {

@@ -28,7 +28,7 @@ final class SendProposal {
             return null;
         }
 
-        return limits.tryAddToDailyTotal(refund.sql, Jobs.request(row), refund.now()) == null
+        return limits.tryAddToDailyTotal(refund.tx, Jobs.request(row), refund.now()) == null
                 ? null
                 : new Rejected(
                         Obstacle.DAILY_LIMIT_EXCEEDED,

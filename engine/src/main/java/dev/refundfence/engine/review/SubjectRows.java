@@ -1,4 +1,5 @@
 package dev.refundfence.engine.review;
+import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.REVIEW_RESOLUTIONS;
 
@@ -8,7 +9,6 @@ import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import java.util.Objects;
 import org.jooq.Condition;
-import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param job the refund; null for a decision about the payment
  */
 record SubjectRows(
-        DSLContext sql, PaymentsRecord payment, @Nullable RefundHistory job) {
+        Tx tx, PaymentsRecord payment, @Nullable RefundHistory job) {
 
     /** Throws if the decision is about the payment. */
     RefundJobsRecord refundRow() {
@@ -26,7 +26,7 @@ record SubjectRows(
 
     /** Do not call this on rows that were read for display, which must take no lock. */
     LockedPayment lockPayment() {
-        return LockedPayment.lockExisting(sql, payment.getCaller(), payment.getPaymentId());
+        return LockedPayment.lockExisting(tx, payment.getCaller(), payment.getPaymentId());
     }
 
     Condition resolutionsAboutSubject() {

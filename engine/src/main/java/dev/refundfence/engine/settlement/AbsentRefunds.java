@@ -1,4 +1,5 @@
 package dev.refundfence.engine.settlement;
+import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
 import static dev.refundfence.engine.schema.Tables.PAYMENTS;
@@ -21,7 +22,6 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jooq.Condition;
-import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jooq.Table;
 import org.jooq.impl.DSL;
@@ -43,7 +43,7 @@ record AbsentRefunds(Transactions transactions, Content account) {
         Instant next = since;
         while (!next.isAfter(until)) {
             Instant from = next;
-            Instant to = transactions.read(sql -> sql.select(OUTFLOWS.BOOKED_AT)
+            Instant to = transactions.read(tx -> tx.select(OUTFLOWS.BOOKED_AT)
                     .from(OUTFLOWS)
                     .where(OUTFLOWS.BOOKED_AT.between(from, until))
                     .orderBy(OUTFLOWS.BOOKED_AT)
@@ -55,7 +55,7 @@ record AbsentRefunds(Transactions transactions, Content account) {
                     .straightJoin(REFUND_JOBS)
                     .on(REFUND_JOBS.ID.eq(OUTFLOWS.JOB_ID));
             action.accept(
-                    transactions.read(sql -> selectAbsent(sql, bookings, OUTFLOWS.BOOKED_AT.between(from, to), false)));
+                    transactions.read(tx -> selectAbsent(tx, bookings, OUTFLOWS.BOOKED_AT.between(from, to), false)));
             next = to.plus(1, ChronoUnit.MICROS);
         }
     }
@@ -68,24 +68,24 @@ record AbsentRefunds(Transactions transactions, Content account) {
                 .on(
                         Outflows.JOIN_REFUND_TO_ITS_PAYOUT,
                         REFUND_JOBS.STATE.in(RefundState.RETURNED, RefundState.PAID_ANOTHER_WAY));
-        return transactions.read(sql -> selectAbsent(sql, returned, OUTFLOWS.REVERSED_AT.between(since, until), true));
+        return transactions.read(tx -> selectAbsent(tx, returned, OUTFLOWS.REVERSED_AT.between(since, until), true));
     }
 
     /** What the files lack of this refund: the booked refund itself, its recorded return, both or neither. */
-    List<Absent> absencesOf(DSLContext sql, String providerRefundId) {
+    List<Absent> absencesOf(Tx tx, String providerRefundId) {
         Table<?> bookings = REFUND_JOBS.join(OUTFLOWS).on(Outflows.JOIN_REFUND_TO_ITS_PAYOUT);
         Condition which = REFUND_JOBS.PROVIDER_REFUND_ID.eq(providerRefundId);
         return Stream.of(false, true)
-                .flatMap(isReturn -> selectAbsent(sql, bookings, which, isReturn).stream())
+                .flatMap(isReturn -> selectAbsent(tx, bookings, which, isReturn).stream())
                 .toList();
     }
 
-    private List<Absent> selectAbsent(DSLContext sql, Table<?> bookings, Condition which, boolean isReturn) {
+    private List<Absent> selectAbsent(Tx tx, Table<?> bookings, Condition which, boolean isReturn) {
         Field<Instant> bookedAt = isReturn ? OUTFLOWS.REVERSED_AT : OUTFLOWS.BOOKED_AT;
         Stream<Status> matchingStatuses = isReturn
                 ? Stream.of(Status.FAILED, Status.RETURNED)
                 : Stream.of(Status.SUCCEEDED, Status.FAILED, Status.RETURNED);
-        return sql.select(
+        return tx.select(
                         OUTFLOWS.REFERENCE,
                         RecordMatcher.refundSummaryField(OUTFLOWS.AMOUNT_MINOR, OUTFLOWS.CURRENCY),
                         bookedAt)

@@ -1,4 +1,5 @@
 package dev.refundfence.engine.settlement;
+import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.SETTLEMENT_FILES;
 import static dev.refundfence.engine.schema.Tables.SETTLEMENT_LINES;
@@ -21,7 +22,6 @@ import java.util.TreeMap;
 import java.util.function.ObjLongConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.jooq.DSLContext;
 import org.jooq.Record;
 import org.jooq.Result;
 
@@ -54,14 +54,14 @@ record FileComparison(Transactions transactions, SettlementFile file) {
         for (SortedMap<Long, String> next = idsAfter(0); !next.isEmpty(); next = idsAfter(next.lastKey())) {
             Collection<String> ids = next.values();
             linesDone += ids.size();
-            action.accept(transactions.read(sql -> compare(sql, ids)).withFirstLineIn(next.keySet()), linesDone);
+            action.accept(transactions.read(tx -> compare(tx, ids)).withFirstLineIn(next.keySet()), linesDone);
         }
     }
 
     /** The provider's refund ids in the next chunk of lines, by line number. */
     private SortedMap<Long, String> idsAfter(long line) {
         Map<Long, String> ids =
-                transactions.read(sql -> sql.select(SETTLEMENT_LINES.LINE, SETTLEMENT_LINES.PROVIDER_REFUND_ID)
+                transactions.read(tx -> tx.select(SETTLEMENT_LINES.LINE, SETTLEMENT_LINES.PROVIDER_REFUND_ID)
                         .from(SETTLEMENT_LINES.forceIndex("PRIMARY"))
                         .where(SETTLEMENT_LINES.FILE_ID.eq(file.id()), SETTLEMENT_LINES.LINE.gt(line))
                         .orderBy(SETTLEMENT_LINES.LINE)
@@ -70,8 +70,8 @@ record FileComparison(Transactions transactions, SettlementFile file) {
         return new TreeMap<>(ids);
     }
 
-    Chunk compare(DSLContext sql, Collection<String> providerRefundIds) {
-        Result<Record> rows = sql.select(SETTLEMENT_LINES.fields())
+    Chunk compare(Tx tx, Collection<String> providerRefundIds) {
+        Result<Record> rows = tx.select(SETTLEMENT_LINES.fields())
                 .from(SETTLEMENT_LINES.forceIndex("ix_settlement_lines_refund"))
                 .straightJoin(SETTLEMENT_FILES)
                 .on(SETTLEMENT_FILES.ID.eq(SETTLEMENT_LINES.FILE_ID))
@@ -85,7 +85,7 @@ record FileComparison(Transactions transactions, SettlementFile file) {
                 .map(FileComparison::toLine)
                 .toList();
         RecordMatcher matcher =
-                new RecordMatcher(sql, file.content().provider(), file.content().account());
+                new RecordMatcher(tx, file.content().provider(), file.content().account());
         return new Chunk(
                 compareRefunds(matcher, groupByProviderId(here, false), groupByProviderId(all, false)),
                 compareDisputes(matcher, groupByProviderId(here, true), groupByProviderId(all, true)));

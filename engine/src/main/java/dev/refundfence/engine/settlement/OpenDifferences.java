@@ -1,4 +1,5 @@
 package dev.refundfence.engine.settlement;
+import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.SETTLEMENT_FILES;
 
@@ -10,7 +11,6 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.LongFunction;
-import org.jooq.DSLContext;
 import org.jooq.Records;
 import org.jspecify.annotations.Nullable;
 
@@ -33,7 +33,7 @@ public record OpenDifferences(Transactions transactions) {
 
     /** The newest files that have open differences. */
     public List<FileWithDifferences> list(int limit) {
-        return transactions.read(sql -> sql.select(
+        return transactions.read(tx -> tx.select(
                         SETTLEMENT_FILES.ID,
                         SETTLEMENT_FILES.PROVIDER,
                         SETTLEMENT_FILES.NAME,
@@ -55,7 +55,7 @@ public record OpenDifferences(Transactions transactions) {
      */
     public boolean countNext(Collection<String> providers, LongFunction<Statement> statementOfFile) {
         SettlementFilesRecord due = transactions
-                .read(sql -> sql.selectFrom(SETTLEMENT_FILES)
+                .read(tx -> tx.selectFrom(SETTLEMENT_FILES)
                         .where(
                                 SETTLEMENT_FILES.COUNT_DUE_AT.le(DatabaseClock.NOW),
                                 SETTLEMENT_FILES.PROVIDER.in(providers))
@@ -67,14 +67,14 @@ public record OpenDifferences(Transactions transactions) {
             return false;
         }
         Instant leaseEnd = transactions.read(DatabaseClock::read).plus(LEASE);
-        int claimed = transactions.write(sql -> sql.update(SETTLEMENT_FILES)
+        int claimed = transactions.write(tx -> tx.update(SETTLEMENT_FILES)
                 .set(SETTLEMENT_FILES.COUNT_DUE_AT, leaseEnd)
                 .where(SETTLEMENT_FILES.ID.eq(due.getId()), SETTLEMENT_FILES.COUNT_DUE_AT.eq(due.getCountDueAt()))
                 .execute());
         if (claimed == 1) {
             Statement statement = statementOfFile.apply(due.getId());
             // An explanation or an upload in the meantime has made the file due again. This count is then outdated.
-            transactions.write(sql -> sql.update(SETTLEMENT_FILES)
+            transactions.write(tx -> tx.update(SETTLEMENT_FILES)
                     .set(SETTLEMENT_FILES.OPEN_DIFFERENCES, statement.open())
                     .set(SETTLEMENT_FILES.COUNT_DUE_AT, nextCount(statement))
                     .where(SETTLEMENT_FILES.ID.eq(due.getId()), SETTLEMENT_FILES.COUNT_DUE_AT.eq(leaseEnd))
@@ -96,23 +96,23 @@ public record OpenDifferences(Transactions transactions) {
     }
 
     /** Makes the file due, and the account's files with open differences, because one explanation or one later file may close those too. */
-    static void countAgain(DSLContext sql, SettlementFile file) {
+    static void countAgain(Tx tx, SettlementFile file) {
         // Selected first, so that the update locks only these rows, and in the order of their ids.
-        List<Long> ids = sql.select(SETTLEMENT_FILES.ID)
+        List<Long> ids = tx.select(SETTLEMENT_FILES.ID)
                 .from(SETTLEMENT_FILES)
                 .where(SettlementFiles.isStoredFileOf(file.content()))
                 .and(SETTLEMENT_FILES.ID.eq(file.id()).or(SETTLEMENT_FILES.OPEN_DIFFERENCES.gt(0L)))
                 .fetch(SETTLEMENT_FILES.ID);
-        sql.update(SETTLEMENT_FILES)
+        tx.update(SETTLEMENT_FILES)
                 .set(SETTLEMENT_FILES.COUNT_DUE_AT, DatabaseClock.NOW)
                 .where(SETTLEMENT_FILES.ID.in(ids))
                 .execute();
     }
 
     /** Lowers the file's number at once, so that the operator who has explained its last difference no longer finds it in the inbox. */
-    static void noteExplanation(DSLContext sql, SettlementFile file) {
-        countAgain(sql, file);
-        sql.update(SETTLEMENT_FILES)
+    static void noteExplanation(Tx tx, SettlementFile file) {
+        countAgain(tx, file);
+        tx.update(SETTLEMENT_FILES)
                 .set(SETTLEMENT_FILES.OPEN_DIFFERENCES, SETTLEMENT_FILES.OPEN_DIFFERENCES.minus(1))
                 .where(SETTLEMENT_FILES.ID.eq(file.id()), SETTLEMENT_FILES.OPEN_DIFFERENCES.gt(0L))
                 .execute();

@@ -1,4 +1,5 @@
 package dev.refundfence.engine.settlement;
+import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
 import static dev.refundfence.engine.schema.Tables.PAYMENTS;
@@ -20,7 +21,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jooq.Condition;
-import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jooq.SelectField;
 import org.jooq.Table;
@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * made elsewhere and chargebacks). The queries force their index, because several indexes begin with provider and account, and the server
  * only estimates which is best for a long IN list.
  */
-record RecordMatcher(DSLContext sql, String provider, String account) {
+record RecordMatcher(Tx tx, String provider, String account) {
 
     /**
      * A refund in our records.
@@ -121,7 +121,7 @@ record RecordMatcher(DSLContext sql, String provider, String account) {
         if (references.isEmpty()) {
             return Map.of();
         }
-        return sql.selectFrom(OUTFLOWS.forceIndex("uk_outflows_once"))
+        return tx.selectFrom(OUTFLOWS.forceIndex("uk_outflows_once"))
                 .where(Outflows.ofAccount(provider, account, kind), OUTFLOWS.REFERENCE.in(references))
                 .fetchInto(OUTFLOWS)
                 .intoMap(OUTFLOWS.REFERENCE);
@@ -141,7 +141,7 @@ record RecordMatcher(DSLContext sql, String provider, String account) {
     }
 
     boolean hasRegisteredPayment(List<SettlementLine> lines) {
-        return sql.fetchExists(
+        return tx.fetchExists(
                 PAYMENTS.forceIndex("uk_payments_one_owner"),
                 PAYMENTS.PROVIDER.eq(provider),
                 PAYMENTS.PROVIDER_ACCOUNT.eq(account),
@@ -151,7 +151,7 @@ record RecordMatcher(DSLContext sql, String provider, String account) {
     }
 
     private Map<String, Refund> findRefundsBy(Field<String> column, Table<?> jobs, Collection<String> values) {
-        return sql.select(
+        return tx.select(
                         column.as("found_by"),
                         refundSummaryField(REFUND_JOBS.MOVED_MINOR, REFUND_JOBS.MOVED_CURRENCY),
                         REFUND_JOBS.PROVIDER_REFUND_ID,

@@ -1,4 +1,5 @@
 package dev.refundfence.engine.settlement;
+import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.SETTLEMENT_FILES;
 import static dev.refundfence.engine.schema.Tables.SETTLEMENT_LINES;
@@ -15,7 +16,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.jooq.Condition;
-import org.jooq.DSLContext;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
@@ -35,33 +35,33 @@ public final class SettlementFiles {
     private final EvidenceInbox inbox;
     private final DisputeInbox disputes;
 
-    public SettlementFiles(Transactions transactions) {
+    public SettlementFiles(Transactions transactions, EvidenceInbox inbox, DisputeInbox disputes) {
         this.transactions = transactions;
-        this.inbox = new EvidenceInbox(transactions);
-        this.disputes = new DisputeInbox(transactions);
+        this.inbox = inbox;
+        this.disputes = disputes;
     }
 
     /** Records the start of an upload, and returns the file with the progress of any earlier upload. */
     public SettlementFile beginUpload(Content content, String operator) {
         Condition same = hasContent(content.provider(), content.account(), content.sha256());
-        return transactions.write(sql -> {
+        return transactions.write(tx -> {
             // Two statements, because for ON DUPLICATE KEY UPDATE MariaDB demands the right to update every inserted
             // column, and the application's database user may update only a file's progress.
-            int known = sql.update(SETTLEMENT_FILES)
+            int known = tx.update(SETTLEMENT_FILES)
                     .set(SETTLEMENT_FILES.PROGRESS_AT, DatabaseClock.NOW)
                     .where(same)
                     .execute();
             if (known == 0) {
-                insert(sql, content, operator);
+                insert(tx, content, operator);
             }
-            return selectNewest(sql, same, 1).getFirst();
+            return selectNewest(tx, same, 1).getFirst();
         });
     }
 
     /** Does nothing if another request has just inserted the same file. */
-    private static void insert(DSLContext sql, Content content, String operator) {
-        int inserted = sql.insertInto(SETTLEMENT_FILES)
-                .set(sql.newRecord(SETTLEMENT_FILES, content))
+    private static void insert(Tx tx, Content content, String operator) {
+        int inserted = tx.insertInto(SETTLEMENT_FILES)
+                .set(tx.newRecord(SETTLEMENT_FILES, content))
                 .set(SETTLEMENT_FILES.PROVIDER_ACCOUNT, content.account())
                 .set(SETTLEMENT_FILES.UPLOADED_BY, operator)
                 .set(SETTLEMENT_FILES.UPLOADED_AT, DatabaseClock.NOW)
@@ -70,7 +70,7 @@ public final class SettlementFiles {
                 .execute();
         if (inserted > 0) {
             OperatorActions.record(
-                    sql,
+                    tx,
                     new OperatorActions.Action(
                             operator,
                             OperatorActions.Kind.IMPORT_SETTLEMENT,
@@ -93,7 +93,7 @@ public final class SettlementFiles {
     }
 
     public List<SettlementFile> newest(int limit) {
-        return transactions.read(sql -> selectNewest(sql, DSL.noCondition(), limit));
+        return transactions.read(tx -> selectNewest(tx, DSL.noCondition(), limit));
     }
 
     /** A stored file whose unfinished comparison has made no progress for a minute, as after a crash; null if there is none. */
@@ -106,16 +106,16 @@ public final class SettlementFiles {
 
     /** Whether our records of this account have one of the lines' refunds or payments. At most {@link #CHUNK_SIZE} lines. */
     public boolean matchesAnyRecord(String provider, String account, List<SettlementLine> lines) {
-        return transactions.read(sql -> {
-            RecordMatcher matcher = new RecordMatcher(sql, provider, account);
+        return transactions.read(tx -> {
+            RecordMatcher matcher = new RecordMatcher(tx, provider, account);
             return !matcher.findRefunds(lines).isEmpty() || matcher.hasRegisteredPayment(lines);
         });
     }
 
     /** Stores 1 to {@link #CHUNK_SIZE} lines. {@code precedingLines}: how many refund lines of the file precede them. */
     public void addLines(long fileId, long precedingLines, List<SettlementLine> lines) {
-        transactions.write(sql -> {
-            var insert = sql.insertInto(
+        transactions.write(tx -> {
+            var insert = tx.insertInto(
                     SETTLEMENT_LINES,
                     SETTLEMENT_LINES.FILE_ID,
                     SETTLEMENT_LINES.LINE,
@@ -143,14 +143,14 @@ public final class SettlementFiles {
                         line.bookedAt());
             }
             insert.onDuplicateKeyIgnore().execute();
-            return recordProgress(sql, fileId, precedingLines + lines.size(), SETTLEMENT_FILES.STORED_AT.isNull());
+            return recordProgress(tx, fileId, precedingLines + lines.size(), SETTLEMENT_FILES.STORED_AT.isNull());
         });
     }
 
     /** Marks the file as fully stored, so that comparisons use its lines. Throws {@link IllegalStateException} if any is missing. */
     public void markStored(long fileId) {
-        transactions.write(sql -> {
-            SettlementFilesRecord row = sql.selectFrom(SETTLEMENT_FILES)
+        transactions.write(tx -> {
+            SettlementFilesRecord row = tx.selectFrom(SETTLEMENT_FILES)
                     .where(SETTLEMENT_FILES.ID.eq(fileId))
                     .forUpdate()
                     .fetchSingle();
@@ -160,7 +160,7 @@ public final class SettlementFiles {
             if (!row.getLinesDone().equals(row.getRefundLines())) {
                 throw new IllegalStateException("lines are missing from settlement file " + fileId);
             }
-            return sql.update(SETTLEMENT_FILES)
+            return tx.update(SETTLEMENT_FILES)
                     .set(SETTLEMENT_FILES.STORED_AT, DatabaseClock.NOW)
                     .set(SETTLEMENT_FILES.LINES_DONE, 0L)
                     .where(SETTLEMENT_FILES.ID.eq(fileId))
@@ -184,11 +184,11 @@ public final class SettlementFiles {
                     disputes.storeChargeback(account.provider(), account.account(), line.toReportedRefund());
                 }
             }
-            transactions.write(sql -> recordProgress(sql, file.id(), linesDone, SETTLEMENT_FILES.COMPARED_AT.isNull()));
+            transactions.write(tx -> recordProgress(tx, file.id(), linesDone, SETTLEMENT_FILES.COMPARED_AT.isNull()));
         });
-        transactions.write(sql -> {
-            OpenDifferences.countAgain(sql, file);
-            return sql.update(SETTLEMENT_FILES)
+        transactions.write(tx -> {
+            OpenDifferences.countAgain(tx, file);
+            return tx.update(SETTLEMENT_FILES)
                     .set(SETTLEMENT_FILES.COMPARED_AT, DatabaseClock.NOW)
                     .where(SETTLEMENT_FILES.ID.eq(file.id()))
                     .and(SETTLEMENT_FILES.COMPARED_AT.isNull())
@@ -196,8 +196,8 @@ public final class SettlementFiles {
         });
     }
 
-    private static int recordProgress(DSLContext sql, long fileId, long linesDone, Condition stepIsOpen) {
-        return sql.update(SETTLEMENT_FILES)
+    private static int recordProgress(Tx tx, long fileId, long linesDone, Condition stepIsOpen) {
+        return tx.update(SETTLEMENT_FILES)
                 .set(SETTLEMENT_FILES.LINES_DONE, DSL.greatest(SETTLEMENT_FILES.LINES_DONE, DSL.val(linesDone)))
                 .set(SETTLEMENT_FILES.PROGRESS_AT, DatabaseClock.NOW)
                 .where(SETTLEMENT_FILES.ID.eq(fileId))
@@ -222,13 +222,13 @@ public final class SettlementFiles {
     }
 
     private @Nullable SettlementFile findNewest(Condition condition) {
-        List<SettlementFile> found = transactions.read(sql -> selectNewest(sql, condition, 1));
+        List<SettlementFile> found = transactions.read(tx -> selectNewest(tx, condition, 1));
         return found.isEmpty() ? null : found.getFirst();
     }
 
-    private static List<SettlementFile> selectNewest(DSLContext sql, Condition condition, int limit) {
-        Instant stoppedBefore = DatabaseClock.read(sql).minus(INTERRUPTED_AFTER);
-        return sql.select(SETTLEMENT_FILES.fields())
+    private static List<SettlementFile> selectNewest(Tx tx, Condition condition, int limit) {
+        Instant stoppedBefore = DatabaseClock.read(tx).minus(INTERRUPTED_AFTER);
+        return tx.select(SETTLEMENT_FILES.fields())
                 .select(SETTLEMENT_FILES.PROVIDER_ACCOUNT.as("account"))
                 .from(SETTLEMENT_FILES)
                 .where(condition)

@@ -1,4 +1,5 @@
 package dev.refundfence.engine.settlement;
+import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.PROVIDER_OBSERVATIONS;
 import static dev.refundfence.engine.schema.Tables.SETTLEMENT_EXPLANATIONS;
@@ -26,7 +27,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.jooq.DSLContext;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
@@ -132,14 +132,14 @@ public final class Statements {
             String operator,
             String reason) {
         Content account = file.content();
-        return transactions.write(sql -> {
-            Instant dueBefore = DatabaseClock.read(sql).minus(delay);
+        return transactions.write(tx -> {
+            Instant dueBefore = DatabaseClock.read(tx).minus(delay);
             FileComparison.Chunk inFile =
-                    new FileComparison(transactions, file).compare(sql, List.of(providerRefundId));
+                    new FileComparison(transactions, file).compare(tx, List.of(providerRefundId));
             Optional<Difference> seen = Stream.of(
                             inFile.refunds().stream().flatMap(Statements::toDifference),
                             inFile.disputes().stream().flatMap(Statements::toDifference),
-                            absentRefunds(file).absencesOf(sql, providerRefundId).stream()
+                            absentRefunds(file).absencesOf(tx, providerRefundId).stream()
                                     .map(refund -> toDifference(refund, dueBefore)))
                     .flatMap(differences -> differences)
                     .filter(difference ->
@@ -148,7 +148,7 @@ public final class Statements {
             if (seen.isEmpty()) {
                 return false;
             }
-            int inserted = sql.insertInto(SETTLEMENT_EXPLANATIONS)
+            int inserted = tx.insertInto(SETTLEMENT_EXPLANATIONS)
                     .set(SETTLEMENT_EXPLANATIONS.PROVIDER, account.provider())
                     .set(SETTLEMENT_EXPLANATIONS.PROVIDER_ACCOUNT, account.account())
                     .set(SETTLEMENT_EXPLANATIONS.PROVIDER_REFUND_ID, providerRefundId)
@@ -160,29 +160,29 @@ public final class Statements {
                     .onDuplicateKeyIgnore()
                     .execute();
             if (inserted > 0) {
-                OpenDifferences.noteExplanation(sql, file);
+                OpenDifferences.noteExplanation(tx, file);
                 String detail = String.join(
                         ", ", account.provider(), providerRefundId, seen.get().name());
                 OperatorActions.record(
-                        sql,
+                        tx,
                         new OperatorActions.Action(
                                 operator, OperatorActions.Kind.EXPLAIN_DIFFERENCE, null, detail, reason));
             }
-            dismissUnmatchedReports(sql, account, providerRefundId, operator, reason);
+            dismissUnmatchedReports(tx, account, providerRefundId, operator, reason);
             return true;
         });
     }
 
     /** Also dismisses the provider's unmatched reports of this refund, so that operators need not explain the same refund twice. */
     private static void dismissUnmatchedReports(
-            DSLContext sql, Content account, String providerRefundId, String operator, String reason) {
-        List<Long> ids = sql.select(PROVIDER_OBSERVATIONS.ID)
+            Tx tx, Content account, String providerRefundId, String operator, String reason) {
+        List<Long> ids = tx.select(PROVIDER_OBSERVATIONS.ID)
                 .from(PROVIDER_OBSERVATIONS)
                 .where(PROVIDER_OBSERVATIONS.PROVIDER.eq(account.provider()))
                 .and(PROVIDER_OBSERVATIONS.PROVIDER_ACCOUNT.eq(account.account()))
                 .and(PROVIDER_OBSERVATIONS.PROVIDER_REFUND_ID.eq(providerRefundId))
                 .fetch(PROVIDER_OBSERVATIONS.ID);
-        Orphans.dismiss(sql, ids, operator, reason);
+        Orphans.dismiss(tx, ids, operator, reason);
     }
 
     private AbsentRefunds absentRefunds(SettlementFile file) {
@@ -206,7 +206,7 @@ public final class Statements {
     /** From when to look for our refunds that no file lists. Never before the account's first file, as no file covers that time. */
     private Instant startOfSearchForAbsentRefunds(SettlementFile file, Instant periodStart) {
         Instant firstFile = transactions.read(
-                sql -> sql.select(DSL.min(DSL.coalesce(SETTLEMENT_FILES.PERIOD_FROM, SETTLEMENT_FILES.UPLOADED_AT)))
+                tx -> tx.select(DSL.min(DSL.coalesce(SETTLEMENT_FILES.PERIOD_FROM, SETTLEMENT_FILES.UPLOADED_AT)))
                         .from(SETTLEMENT_FILES)
                         .where(SettlementFiles.isStoredFileOf(file.content()))
                         .fetchSingle()
@@ -283,7 +283,7 @@ public final class Statements {
         }
         List<String> ids =
                 differences.stream().map(Difference::providerRefundId).toList();
-        Map<List<String>, Explanation> given = transactions.read(sql -> sql.selectFrom(SETTLEMENT_EXPLANATIONS)
+        Map<List<String>, Explanation> given = transactions.read(tx -> tx.selectFrom(SETTLEMENT_EXPLANATIONS)
                 .where(SETTLEMENT_EXPLANATIONS.PROVIDER.eq(account.provider()))
                 .and(SETTLEMENT_EXPLANATIONS.PROVIDER_ACCOUNT.eq(account.account()))
                 .and(SETTLEMENT_EXPLANATIONS.PROVIDER_REFUND_ID.in(ids))

@@ -391,7 +391,7 @@ class BatchCheckTest {
         shop.runAndSend();
 
         assertThat(shop.outcomes(id)).containsOnly(entry(NEEDS_PERSON, 1));
-        assertThat(new WorkList(shop.store.transactions).find(key("a")).reason())
+        assertThat(shop.store.engine.workList.find(key("a")).reason())
                 .isEqualTo("held_approval");
     }
 
@@ -424,7 +424,7 @@ class BatchCheckTest {
 
         shop.runAndSend();
 
-        assertThat(new WorkList(shop.store.transactions).find(key("line")).reason())
+        assertThat(shop.store.engine.workList.find(key("line")).reason())
                 .isEqualTo("held_disputed");
     }
 
@@ -444,7 +444,7 @@ class BatchCheckTest {
     private void refundInDashboard(String providerPaymentId, long... amounts) {
         var dashboard = new DashboardProvider(providerPaymentId);
         for (long minor : amounts) {
-            new EvidenceInbox(shop.store.transactions)
+            shop.store.engine.evidenceInbox
                     .store(
                             Reports.webhooks(LEDGER, ACCOUNT, true),
                             dashboard.event(dashboard.make(null, minor), DashboardProvider.Form.FULL));

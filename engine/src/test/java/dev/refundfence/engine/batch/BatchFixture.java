@@ -1,4 +1,9 @@
 package dev.refundfence.engine.batch;
+import dev.refundfence.engine.types.Policy;
+import dev.refundfence.engine.Engine;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 
 import static dev.refundfence.engine.StoreFixture.ACCOUNT;
 import static dev.refundfence.engine.StoreFixture.LEDGER;
@@ -62,10 +67,10 @@ public final class BatchFixture implements AutoCloseable {
 
     public final StoreFixture store = StoreFixture.shared();
     final ScriptedGateway provider = new ScriptedGateway();
-    public final Batches batches = new Batches(store.transactions, StoreFixture.STAFF);
-    final BatchReports reports = new BatchReports(store.transactions, new DailyLimits(Map.of()));
-    final ProviderControls controls = new ProviderControls(store.transactions);
-    final Admissions admissions = StoreFixture.admissions(store.transactions, new PermitBalances());
+    public final Batches batches = store.engine.batches;
+    final BatchReports reports = store.engine.batchReports;
+    final ProviderControls controls = store.engine.providerControls;
+    final Admissions admissions = StoreFixture.started(store.engine).admissions;
     /** What the check asks. It takes any id of a payment. */
     Providers providers = new Providers(Map.of(LEDGER, new DashboardProvider(ACCOUNT)));
 
@@ -92,28 +97,31 @@ public final class BatchFixture implements AutoCloseable {
 
     /** Later sends go to this provider, under this contract. */
     void sendTo(ProviderGateway gateway, ProviderContract contract) {
-        var calls =
-                new FencedCalls(store.transactions, any -> contract, StoreFixture::account, StoreFixture.BEGIN_WITHIN);
-        writes = new ClosingSteps(store.transactions, "worker-1", any -> contract);
-        call = new ProviderCall(
-                calls,
-                new Providers(Map.of(LEDGER, gateway)),
-                controls,
-                new EvidenceInbox(store.transactions),
-                () -> 0);
-    }
+        Engine worker = store.engine(withContract(gateway, contract));
+writes = new ClosingSteps(worker.fencedWrites);
+call = worker.providerCall;
+}
+
+private static ProviderGateway withContract(ProviderGateway gateway, ProviderContract contract) {
+InvocationHandler handler = (proxy, method, arguments) -> {
+try {
+return method.getName().equals("contract") ? contract : method.invoke(gateway, arguments);
+} catch (InvocationTargetException thrown) {
+throw thrown.getCause();
+}
+};
+return (ProviderGateway) Proxy.newProxyInstance(ProviderGateway.class.getClassLoader(), new Class<?>[] {ProviderGateway.class}, handler);
+}
+
+/** An instance with the current values of this fixture's settings. */
+Engine engine() {
+Policy policy = StoreFixture.POLICY.withDailyLimits(Map.of(SHOP.value(), dailyLimits)).withApprovalAbove(approvalAbove);
+return store.engine(providers, settings -> settings.policy(policy).batchReads(requests).batchLease(lease));
+}
 
     /** A new runner, as after a restart. */
     BatchRunner runner() {
-        var limits = new DailyLimits(Map.of(SHOP.value(), dailyLimits));
-        return new BatchRunner(
-                store.transactions,
-                StoreFixture.intake(store.transactions, StoreFixture::contract, limits, approvalAbove),
-                new BatchProviders(
-                        new PaymentPreviews(new Registrations(store.transactions, providers), requests),
-                        providers,
-                        controls),
-                lease);
+        return engine().batchRunner;
     }
 
     /** A line for a registered payment. {@code minor}: null for all that is left. */
@@ -144,7 +152,7 @@ public final class BatchFixture implements AutoCloseable {
                         i + 2L, List.of(requests.get(i).key().value()), requests.get(i)))
                 .iterator();
         var file = new BatchUploads.FileInfo(SHOP, by.operator(), "festival.csv", List.of("operation_key"), ",");
-        return new BatchUploads(store.transactions)
+        return store.engine.batchUploads
                 .upload(file, lines, Sha256.hex(requests.toString()))
                 .batch()
                 .id();

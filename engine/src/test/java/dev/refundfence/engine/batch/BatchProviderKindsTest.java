@@ -88,7 +88,7 @@ class BatchProviderKindsTest {
         shop.sendTo(dashboard);
         BatchLine.Request all = carrying("all", "order-1", ACCOUNT, null);
         long id = shop.approved(List.of(all));
-        new Registrations(shop.store.transactions, shop.providers)
+        shop.engine().registrations
                 .register(new ValidPaymentRequest(
                         SHOP, "order-1", all.payment().providerRef(), new Money(25_000, "EUR")));
 
@@ -102,7 +102,7 @@ class BatchProviderKindsTest {
 
     private void topUp() {
         shop.controls.reportTopUp(LEDGER, new AuditInfo("ann", "transferred"));
-        new LowBalances(shop.store.transactions).releaseToppedUp(10);
+        shop.store.engine.lowBalances.releaseToppedUp(10);
         shop.runAndSend();
     }
 

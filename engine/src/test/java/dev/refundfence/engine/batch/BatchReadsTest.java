@@ -137,7 +137,7 @@ class BatchReadsTest {
     @ValueSource(ints = {1, 3})
     void every_request_to_provider_counts_toward_rate_limit(int count) {
         requestsPerFind = count;
-        new ProviderControls(shop.store.transactions)
+        shop.store.engine.providerControls
                 .change(LEDGER, new Change(null, 1.0, null), new AuditInfo("ann", "one request a second"));
         askProvider();
         refunded.put("debit-1", 500L);
@@ -239,12 +239,12 @@ class BatchReadsTest {
     }
 
     private void deliverWebhook(DashboardProvider.Refund refund) {
-        var inbox = new EvidenceInbox(shop.store.transactions);
+        var inbox = shop.store.engine.evidenceInbox;
         inbox.store(Reports.webhooks(LEDGER, ACCOUNT, false), provider.event(refund, DashboardProvider.Form.FULL));
         shop.store.asOwner("UPDATE outflows SET next_lookup_at = UTC_TIMESTAMP(6) WHERE next_lookup_at IS NOT NULL");
-        var lookups = new OutflowLookups(shop.store.transactions, Duration.ofHours(1));
+        
         WithoutTemporal.lookupDue(
-                new OutflowCalls(lookups, inbox, shop.providers), shop.store.transactions, LEDGER, ACCOUNT);
+                shop.engine().outflowCalls, shop.store.transactions, LEDGER, ACCOUNT);
     }
 
     @Test

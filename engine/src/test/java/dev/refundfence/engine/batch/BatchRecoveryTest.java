@@ -32,7 +32,7 @@ class BatchRecoveryTest {
     @AutoClose
     private final BatchFixture shop = new BatchFixture();
 
-    private final Recovery recovery = shop.store.recovery();
+    private final Recovery recovery = shop.store.engine.recovery;
 
     @Test
     void batch_waits_until_recovery_mode_ends() {

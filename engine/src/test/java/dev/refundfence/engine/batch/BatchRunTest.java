@@ -1,4 +1,5 @@
 package dev.refundfence.engine.batch;
+import dev.refundfence.engine.StoreFixture;
 
 import static dev.refundfence.engine.StoreFixture.LEDGER;
 import static dev.refundfence.engine.StoreFixture.SHOP;
@@ -286,7 +287,7 @@ class BatchRunTest {
 
         shop.batches.cancel(id, ANN, "wrong file");
         shop.controls.reportTopUp(LEDGER, new AuditInfo("ann", "for other refunds"));
-        new LowBalances(shop.store.transactions).releaseToppedUp(10);
+        shop.store.engine.lowBalances.releaseToppedUp(10);
         shop.store.rows.makeDue(shop.job("k-3"));
         shop.runAndSend();
 
@@ -355,7 +356,7 @@ class BatchRunTest {
                 .containsExactly(new BatchReports.CauseCount("review_insufficient_balance", 1));
 
         shop.controls.reportTopUp(LEDGER, new AuditInfo("ann", "transferred"));
-        new LowBalances(shop.store.transactions).releaseToppedUp(10);
+        shop.store.engine.lowBalances.releaseToppedUp(10);
         shop.runAndSend();
 
         assertThat(shop.reports.progress(id).lines()).containsEntry(PAID, 11);
@@ -364,8 +365,7 @@ class BatchRunTest {
 
     @Test
     void preview_compares_batch_with_remaining_daily_limit() {
-        var reports = new BatchReports(
-                shop.store.transactions, new DailyLimits(Map.of("shop", Map.of("EUR", 6_000L, "TWD", 1L))));
+        var reports = shop.store.engine(StoreFixture.POLICY.withDailyLimits(Map.of("shop", Map.of("EUR", 6_000L, "TWD", 1L)))).batchReports;
         long id = shop.checked(ANN, tickets(3));
         assertThat(reports.preview(id).dailyLimitLeft()).containsOnly(entry("EUR", 900L));
         assertThat(shop.reports.preview(id).dailyLimitLeft())

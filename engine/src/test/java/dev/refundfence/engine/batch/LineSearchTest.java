@@ -44,11 +44,11 @@ class LineSearchTest {
     @AutoClose
     private final BatchFixture fixture = new BatchFixture();
 
-    private final LineSearch search = new LineSearch(fixture.store.transactions);
-    private final Withdrawals withdrawals = new Withdrawals(fixture.store.transactions);
+    private final LineSearch search = fixture.store.engine.lineSearch;
+    private final Withdrawals withdrawals = fixture.store.engine.withdrawals;
 
     /** With no retention period, so that every row has expired. */
-    private final PersonalDataEraser content = new PersonalDataEraser(fixture.store.transactions, Duration.ZERO);
+    private final PersonalDataEraser content = fixture.store.engineWith(settings -> settings.retention(Duration.ZERO)).personalDataEraser;
 
     @Test
     void finds_an_unsent_batch_refund_by_order_number_or_email() {
@@ -223,7 +223,7 @@ class LineSearchTest {
 
         try (var connection = new MysqlProxy(fixture.store.server.hostAndPort());
                 StoreFixture counted = fixture.store.over(connection)) {
-            var lines = new LineSearch(counted.transactions);
+            var lines = counted.engine.lineSearch;
             ToLongFunction<Runnable> rowsRead = query -> {
                 long before = counted.rows.rowsRead();
                 query.run();
@@ -272,7 +272,7 @@ class LineSearchTest {
         assertThat(erase(id)).isEqualTo(new ErasureResult.Erased(4));
 
         assertOnlyJaneIsErased();
-        assertThat(new AuditLog(fixture.store.transactions)
+        assertThat(fixture.store.engine.auditLog
                         .page(new AuditLog.Filter(null, "withdraw_line", null, null, null), null, 10))
                 .extracting(AuditLog.Entry::reason)
                 .containsExactly("[erased]");
@@ -333,7 +333,7 @@ class LineSearchTest {
     private long checked(BatchLine... lines) {
         var file = new BatchUploads.FileInfo(
                 SHOP, "ann", "concert.csv", List.of("payment_id", "order_number", "customer"), ",");
-        long id = new BatchUploads(fixture.store.transactions)
+        long id = fixture.store.engine.batchUploads
                 .upload(
                         file,
                         List.of(lines).iterator(),

@@ -1,4 +1,6 @@
 package dev.refundfence.engine.batch;
+import dev.refundfence.engine.types.Policy;
+import dev.refundfence.engine.Engine;
 
 import static dev.refundfence.engine.StoreFixture.ACCOUNT;
 import static dev.refundfence.engine.StoreFixture.LEDGER;
@@ -49,8 +51,9 @@ class PaymentIdsTest {
     private final StoreFixture store = shop.store;
     // With the application's retries, because concurrent inserts of a payment have no common row to lock and may
     // deadlock.
-    private final Registrations registrations = new Registrations(new Transactions(store.pool), shop.providers);
-    private final RefundRequests requests = new RefundRequests(store.refundIntake, store.payments, registrations);
+    private final Engine engine = StoreFixture.builder(store.pool, shop.providers).build();
+private final Registrations registrations = engine.registrations;
+    private final RefundRequests requests = engine.refundRequests;
 
     @Test
     void payment_with_two_ids_has_one_refundable_balance() {
@@ -128,7 +131,7 @@ class PaymentIdsTest {
         register("order-1", "debit-1", 10_000);
         request("small", "order-1", 500);
 
-        assertThat(new RefundSearch(store.transactions)
+        assertThat(store.engine.refundSearch
                         .page(RefundFilter.ofPayment(SHOP, "order-1"), null, 10)
                         .items())
                 .extracting(RefundWithExtras::secondPaymentId)

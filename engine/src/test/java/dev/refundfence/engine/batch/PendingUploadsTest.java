@@ -19,7 +19,7 @@ class PendingUploadsTest {
     @AutoClose
     private final StoreFixture store = StoreFixture.shared();
 
-    private final PendingUploads files = new PendingUploads(store.transactions);
+    private final PendingUploads files = store.engine.pendingUploads;
     private final byte[] content = new byte[600_000];
 
     @Test

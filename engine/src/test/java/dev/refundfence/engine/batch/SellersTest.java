@@ -1,4 +1,5 @@
 package dev.refundfence.engine.batch;
+import dev.refundfence.engine.Engine;
 
 import static dev.refundfence.engine.StoreFixture.ACCOUNT;
 import static dev.refundfence.engine.StoreFixture.LEDGER;
@@ -81,9 +82,9 @@ class SellersTest {
                     stripe.address(),
                     Map.of("api-key", "sk_test_fake", "reverse-transfer", "true", "refund-application-fee", "true"))
             .gateway();
-    private final Registrations registrations =
-            new Registrations(store.transactions, new Providers(Map.of(LEDGER, gateway)));
-    private final LowBalances lowBalances = new LowBalances(store.transactions);
+    private final Engine engine = store.engine(gateway);
+private final Registrations registrations = engine.registrations;
+    private final LowBalances lowBalances = store.engine.lowBalances;
 
     SellersTest() throws IOException {
         fixture.providers = new Providers(Map.of(LEDGER, gateway));
@@ -106,7 +107,7 @@ class SellersTest {
 
     @Test
     void payment_with_seller_is_rejected_if_provider_lacks_marketplace_support() {
-        var withoutSellers = new Registrations(store.transactions, fixture.provider.alone());
+        var withoutSellers = store.engine.registrations;
 
         assertThat(rejection(withoutSellers.register(payment(1, CLUB))))
                 .isEqualTo("seller: ledger does not support sellers. Omit the field");
@@ -184,7 +185,7 @@ class SellersTest {
         });
         assertThat(fixture.batch(batch).state()).isEqualTo(BatchState.RUNNING);
         assertThat(fixture.controls.get(LEDGER).sendsPaused()).isFalse();
-        assertThat(new WorkList(store.transactions).totals())
+        assertThat(store.engine.workList.totals())
                 .extracting(WorkList.Total::cause, WorkList.Total::count)
                 .containsExactly(
                         tuple(trouble.equals("disconnects") ? "seller_disconnected" : "seller_balance_low", 8));
@@ -258,7 +259,7 @@ class SellersTest {
 
         assertThat(store.rows.job(job(1)).getWaitsFor().word()).isEqualTo("seller_disconnected");
         assertThat(store.rows.job(job(1)).getPendingReason()).contains("seller_disconnected");
-        BacklogCounts.Backlog backlog = new BacklogCounts(store.transactions).read();
+        BacklogCounts.Backlog backlog = store.engine.backlogCounts.read();
         assertThat(backlog.oldestAgeSeconds()).containsEntry(LEDGER, 0L);
         assertThat(Duration.ofSeconds(backlog.longestSellerWaitSeconds()).toDays())
                 .isEqualTo(6);
@@ -369,7 +370,7 @@ class SellersTest {
                 null,
                 true,
                 null);
-        return new RefundRequests(store.refundIntake, store.payments, registrations).accept(request, Requester.SHOP);
+        return engine.refundRequests.accept(request, Requester.SHOP);
     }
 
     @Test
@@ -418,8 +419,7 @@ class SellersTest {
         assertThat(store.rows.dueOutflows(LEDGER, ACCOUNT)).isEmpty();
 
         deliver(thinEvent(CLUB, refund));
-        var lookups = new OutflowLookups(store.transactions, Duration.ofHours(1));
-        new OutflowCalls(lookups, new EvidenceInbox(store.transactions), fixture.providers)
+        engine.outflowCalls
                 .lookUp(LEDGER, store.rows.outflow(refund).getId());
         assertThat(store.rows.job(job(1)).getState()).isEqualTo(RefundState.RETURNED);
     }
@@ -449,11 +449,11 @@ class SellersTest {
     }
 
     private void deliver(WebhookMessage.OfSeller webhook) {
-        new WebhookInbox(store.transactions).store(new WebhookInbox.ParsedWebhook(webhooks(), webhook), List.of());
+        store.engine.webhookInbox.store(new WebhookInbox.ParsedWebhook(webhooks(), webhook), List.of());
     }
 
     private List<String> orphans() {
-        return new Reviews(store.transactions)
+        return store.engine.reviews
                 .recentOrphans(10).stream()
                         .map(orphan -> orphan.account() + " " + orphan.providerRefundId())
                         .toList();
@@ -472,7 +472,7 @@ class SellersTest {
                 "re_copy", List.of("pi_9"), new Money(1_500, "EUR"), ReportedRefund.Status.SUCCEEDED);
         var about = new ProviderEvent.RefundRef(store.rows.job(job(1)).getProviderKey(), "re_copy");
 
-        new EvidenceInbox(store.transactions)
+        store.engine.evidenceInbox
                 .store(
                         webhooks(),
                         new ProviderEvent(
@@ -482,7 +482,7 @@ class SellersTest {
                                 new Response("succeeded", null, "{}"),
                                 copied));
 
-        assertThat(new OrphanMatcher(store.transactions).matchNext(10)).isZero();
+        assertThat(store.engine.orphanMatcher.matchNext(10)).isZero();
         assertThat(store.rows.observations(job(1))).isEmpty();
         assertThat(store.rows.outflow("re_copy").getPaymentId()).isEqualTo("order-9");
     }
@@ -517,7 +517,7 @@ class SellersTest {
                 new Money(1_500, "EUR"),
                 ValidRefundRequest.Extras.NONE,
                 payment(number, seller));
-        return new RefundRequests(store.refundIntake, store.payments, registrations).accept(request, Requester.SHOP);
+        return engine.refundRequests.accept(request, Requester.SHOP);
     }
 
     private long job(int number) {

@@ -22,7 +22,7 @@ class SeveralFilesTest {
     @AutoClose
     private final BatchFixture shop = new BatchFixture();
 
-    private final Withdrawals withdrawals = new Withdrawals(shop.store.transactions);
+    private final Withdrawals withdrawals = shop.store.engine.withdrawals;
 
     @Test
     void older_upload_does_not_pay_a_refund_that_a_newer_batch_cancelled() {

@@ -117,7 +117,7 @@ class StuckBatchTest {
     }
 
     private List<Long> stuck() {
-        return new Stalls(shop.store.transactions, StoreFixture::account, () -> null)
+        return StoreFixture.started(shop.store.engine).stalls
                 .check()
                 .stuckBatches();
     }

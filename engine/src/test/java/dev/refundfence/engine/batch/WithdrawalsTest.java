@@ -29,7 +29,7 @@ class WithdrawalsTest {
     @AutoClose
     private final BatchFixture shop = new BatchFixture();
 
-    private final Withdrawals withdrawals = new Withdrawals(shop.store.transactions);
+    private final Withdrawals withdrawals = shop.store.engine.withdrawals;
 
     enum Way {
         CALLER_BY_KEY,

@@ -1,4 +1,6 @@
 package dev.refundfence.engine.books;
+import dev.refundfence.engine.types.Policy;
+import dev.refundfence.engine.Engine;
 
 import static dev.refundfence.engine.fence.Claims.RateLimiter.UNLIMITED;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -103,7 +105,7 @@ class DisputesTest {
     @Test
     void concurrent_webhooks_about_one_dispute_do_not_lose_the_chargeback() {
         try (HikariDataSource two = Databases.pool(store.login(), "two", 2)) {
-            Transactions retrying = new Transactions(two);
+            Engine retrying = StoreFixture.engineOn(two);
             for (int round = 0; round < 10; round++) {
                 String id = UUID.randomUUID().toString();
                 applyStep(id, "register");
@@ -112,7 +114,7 @@ class DisputesTest {
 
                 Concurrently.run(List.of(
                         Concurrently.call(() -> applyStep(retrying, id, "open:" + id + ":30:1")),
-                        Concurrently.call(() -> (Object) new EvidenceInbox(retrying).store(SOURCE, loss))));
+                        Concurrently.call(() -> (Object) retrying.evidenceInbox.store(SOURCE, loss))));
 
                 assertThat(balance(id)).isEqualTo("70 free");
             }
@@ -150,7 +152,7 @@ class DisputesTest {
     void queries_per_webhook_do_not_grow_with_number_of_disputes() {
         applyStep("pay", "register");
         try (HikariDataSource one = Databases.pool(store.login(), "one", 1)) {
-            Transactions session = new Transactions(one);
+            Engine session = StoreFixture.engineOn(one);
             List<Long> counts = new ArrayList<>();
             for (int n = 0; n < 20; n++) {
                 long before = countSelects(session);
@@ -168,7 +170,7 @@ class DisputesTest {
     void chargeback_adds_no_queries_to_claiming_a_refund() {
         applyStep("pay", "register");
         try (HikariDataSource one = Databases.pool(store.login(), "one", 1)) {
-            Transactions session = new Transactions(one);
+            Engine session = StoreFixture.engineOn(one);
             // This gives both measured claims another open refund on the same payment.
             countSelectsOfClaim(session, "first");
             long plain = countSelectsOfClaim(session, "before");
@@ -178,19 +180,18 @@ class DisputesTest {
         }
     }
 
-    private long countSelectsOfClaim(Transactions session, String key) {
+    private long countSelectsOfClaim(Engine session, String key) {
         ValidRefundRequest request = StoreFixture.request(key, "pay", new Money(5, "EUR"));
         store.refundIntake.accept(request);
-        var claims =
-                new Claims(session, new Claims.Holder("worker-1", any -> Duration.ofMinutes(1)), StoreFixture::account);
+        
         long before = countSelects(session);
-        assertThat(claims.claim(request.key(), UUID.randomUUID(), UNLIMITED).result())
+        assertThat(session.claims.claim(request.key(), UUID.randomUUID(), UNLIMITED).result())
                 .isEqualTo(ClaimResult.Status.CLAIMED);
         return countSelects(session) - before;
     }
 
-    private static long countSelects(Transactions session) {
-        return session.read(
+    private static long countSelects(Engine session) {
+        return session.transactions.read(
                 sql -> sql.fetchSingle("SHOW SESSION STATUS LIKE 'Com_select'").get(1, Long.class));
     }
 
@@ -200,16 +201,16 @@ class DisputesTest {
     }
 
     private Object applyStep(String id, String step) {
-        return applyStep(store.transactions, id, step);
+        return applyStep(store.engine, id, step);
     }
 
-    private Object applyStep(Transactions transactions, String id, String step) {
+    private Object applyStep(Engine engine, String id, String step) {
         Payment.ProviderRef at = new Payment.ProviderRef(StoreFixture.LEDGER, StoreFixture.ACCOUNT, id);
         if (step.equals("register")) {
             return store.paymentIntake.register(new Payment(StoreFixture.SHOP, id, at, new Money(100, "EUR")));
         }
         String[] parts = step.split(":", -1);
-        return new EvidenceInbox(transactions)
+        return engine.evidenceInbox
                 .store(
                         SOURCE,
                         new Dispute(

@@ -46,7 +46,7 @@ class OutflowsTest {
         reportVerified(Status.FAILED, new Money(3_000, "EUR"));
 
         assertThat(balance().refundableMinor()).isEqualTo(10_000);
-        assertThat(new UndeliveredEvents(store.transactions).waiting(null, 100))
+        assertThat(store.engine.undeliveredEvents.waiting(null, 100))
                 .filteredOn(event -> event.operationKey().equals("re-" + payment))
                 .extracting(UndeliveredEvent::type)
                 .containsExactly("external.recorded", "external.reversed");

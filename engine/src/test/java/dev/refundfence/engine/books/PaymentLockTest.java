@@ -1,4 +1,5 @@
 package dev.refundfence.engine.books;
+import dev.refundfence.engine.db.Tx;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -105,7 +106,7 @@ class PaymentLockTest {
         });
     }
 
-    private static void lockPaymentOf(DSLContext sql, long job) {
+    private static void lockPaymentOf(Tx sql, long job) {
         RefundJobsRecord row = store.rows.job(job);
         LockedPayment.lockExisting(sql, row.getCaller(), row.getPaymentId());
     }

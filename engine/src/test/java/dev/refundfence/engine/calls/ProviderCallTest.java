@@ -248,7 +248,7 @@ class ProviderCallTest {
 
     @Test
     void provider_is_paused_after_an_authentication_error_but_not_after_throttling() {
-        ProviderControls switches = new ProviderControls(store.transactions);
+        ProviderControls switches = store.engine.providerControls;
         provider.onNextCall(send -> ScriptedGateway.silence(new NotSent("rate_limited")));
         worker.send(store.newClaim());
         assertThat(switches.get(StoreFixture.LEDGER).sendsPaused()).isFalse();

@@ -1,4 +1,6 @@
 package dev.refundfence.engine.calls;
+import dev.refundfence.provider.PaymentRead;
+import dev.refundfence.provider.PaymentQuery;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.core.ProviderKey;
@@ -32,11 +34,25 @@ public final class ScriptedGateway implements ProviderGateway {
     private final List<String> requests = new CopyOnWriteArrayList<>();
     private final List<String> movements = new CopyOnWriteArrayList<>();
     private final Queue<Function<SendRequest, ProviderResult>> script = new ConcurrentLinkedQueue<>();
-    private volatile ProviderContract contract = StoreFixture.CONTRACT;
+    private final String account;
+private volatile ProviderContract contract;
+private volatile Function<PaymentQuery, PaymentRead> paymentReads = StoreFixture::fullyCaptured;
     private volatile ProviderOutcome.@Nullable NotSent readFailure;
     private volatile Function<SendRequest, String> renderer = send -> "refund " + send.providerKey();
 
-    /** The requests that arrived, in order. Each is "send" or "lookup", followed by the idempotency key. */
+    public ScriptedGateway() { this(StoreFixture.CONTRACT); }
+
+public ScriptedGateway(ProviderContract contract) { this(contract, StoreFixture.ACCOUNT); }
+
+public ScriptedGateway(ProviderContract contract, String account) { this.contract = contract; this.account = account; }
+
+/** Scripts every read of a payment. By default, a read finds nothing wrong. */
+public ScriptedGateway onPaymentRead(Function<PaymentQuery, PaymentRead> respond) { paymentReads = respond; return this; }
+
+@Override
+public PaymentResult readPayment(PaymentQuery query) { return new PaymentResult(paymentReads.apply(query)); }
+
+/** The requests that arrived, in order. Each is "send" or "lookup", followed by the idempotency key. */
     public List<String> requests() {
         return requests;
     }
@@ -70,7 +86,7 @@ public final class ScriptedGateway implements ProviderGateway {
         contract = StoreFixture.CONTRACT.with(ProviderContract.LookupPromise.NONE);
     }
 
-    /** Declares in the contract that payments can be read. Reading them is not implemented. */
+    /** Declares in the contract that payments can be read. */
     public ScriptedGateway readingPayments() {
         contract = StoreFixture.CONTRACT.with(new ProviderContract.Capabilities(true, true, Map.of(), true));
         return this;
@@ -133,7 +149,7 @@ public final class ScriptedGateway implements ProviderGateway {
 
     @Override
     public String account() {
-        return StoreFixture.ACCOUNT;
+        return account;
     }
 
     @Override

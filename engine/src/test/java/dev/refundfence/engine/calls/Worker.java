@@ -1,4 +1,6 @@
 package dev.refundfence.engine.calls;
+import dev.refundfence.engine.dispatch.PermitBalances;
+import dev.refundfence.engine.Engine;
 
 import static dev.refundfence.engine.fence.Claims.RateLimiter.UNLIMITED;
 
@@ -31,27 +33,18 @@ public final class Worker {
     final ProviderCall call;
     public final WorkerSteps steps;
     private final AtomicLong nanos = new AtomicLong();
-    public final Claims claims;
+    public final PermitBalances balances = new PermitBalances();
+public final Engine engine;
 
     public Worker(DataSource database, ScriptedGateway provider) {
-        Transactions transactions = new Transactions(database, metrics::add);
-        FencedCalls calls =
-                new FencedCalls(transactions, StoreFixture::contract, StoreFixture::account, StoreFixture.BEGIN_WITHIN);
-        claims = new Claims(
-                transactions, new Claims.Holder("worker-1", any -> Duration.ofSeconds(30)), StoreFixture::account);
-
-        call = new ProviderCall(
-                calls,
-                provider.alone(),
-                new ProviderControls(transactions),
-                new EvidenceInbox(transactions),
-                nanos::get);
-        steps = new WorkerSteps(call, new FencedWrites(transactions, "worker-1", StoreFixture::contract));
-    }
+        engine = StoreFixture.builder(database, provider).metrics(metrics::add).nanoClock(nanos::get).permitBalances(balances).build();
+call = engine.providerCall;
+steps = engine.workerSteps;
+}
 
     /** Claims without a rate limit. */
     public ClaimResult claim(RefundKey key, UUID claimId) {
-        return claims.claim(key, claimId, UNLIMITED);
+        return engine.claims.claim(key, claimId, UNLIMITED);
     }
 
     /** Advances this worker's clock. */

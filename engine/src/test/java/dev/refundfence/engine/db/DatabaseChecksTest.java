@@ -1,4 +1,6 @@
 package dev.refundfence.engine.db;
+import dev.refundfence.engine.types.Policy;
+import dev.refundfence.engine.Engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
@@ -65,7 +67,7 @@ class DatabaseChecksTest {
     @Test
     void reports_all_invalid_session_settings_together() {
         try (HikariDataSource pool = careless(store.access)) {
-            DatabaseChecks checks = new DatabaseChecks(new Transactions(pool), store.login());
+            DatabaseChecks checks = new DatabaseChecks(Engine.transactions(pool, Policy.DEFAULT), store.login());
             assertThatThrownBy(checks::run)
                     .isInstanceOf(IllegalStateException.class)
                     .hasMessageStartingWith("the database needs these changes")
@@ -81,7 +83,7 @@ class DatabaseChecksTest {
         SchemaAccess empty = store.server.freshSchema();
         DatabaseLogin login = new DatabaseLogin(empty.url(), empty.migrationUser(), empty.migrationPassword());
         try (HikariDataSource pool = Databases.pool(login, "empty", 1)) {
-            assertThatThrownBy(() -> new DatabaseChecks(new Transactions(pool), login).run())
+            assertThatThrownBy(() -> new DatabaseChecks(Engine.transactions(pool, Policy.DEFAULT), login).run())
                     .isInstanceOf(IllegalStateException.class)
                     .hasMessageStartingWith("the database needs these changes")
                     .hasMessageContaining("migration");

@@ -1,4 +1,6 @@
 package dev.refundfence.engine.db;
+import dev.refundfence.engine.types.Policy;
+import dev.refundfence.engine.Engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -42,7 +44,7 @@ class InterruptedStatementTest {
                 HikariDataSource pool = Databases.pool(store.login(), "interrupted", 1)) {
             long busy = store.accepted();
             long other = store.accepted();
-            var transactions = new Transactions(pool);
+            var transactions = Engine.transactions(pool, Policy.DEFAULT);
             transactions.failOnDeadlock();
             Object session = transactions.read(sql -> sql.fetchValue("SELECT CONNECTION_ID()"));
             int lockWaitSeconds = interruption == Interruption.LOCK_TIME_OUT ? 1 : 60;

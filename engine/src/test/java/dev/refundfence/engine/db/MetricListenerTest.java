@@ -32,16 +32,16 @@ class MetricListenerTest {
     @Test
     void metric_is_reported_only_after_transaction_commits() {
         List<MetricEvent> heard = new ArrayList<>();
-        Transactions transactions = new Transactions(store.pool, heard::add);
+        Transactions transactions = store.engineWith(settings -> settings.metrics(heard::add)).transactions;
 
         transactions.run(sql -> {
-            Transactions.reportAfterCommit(sql, new ClaimTakenOver());
+            sql.reportAfterCommit(new ClaimTakenOver());
             return TransactionResult.rollBack("no");
         });
         assertThat(heard).isEmpty();
 
         List<MetricEvent> heardInside = transactions.write(sql -> {
-            Transactions.reportAfterCommit(sql, new ClaimTakenOver());
+            sql.reportAfterCommit(new ClaimTakenOver());
             return List.copyOf(heard);
         });
         assertThat(heardInside).isEmpty();
@@ -50,12 +50,11 @@ class MetricListenerTest {
 
     @Test
     void listener_exception_does_not_change_result() {
-        Transactions transactions = new Transactions(store.pool, news -> {
-            throw new IllegalStateException("the numbers are broken");
-        });
+        Transactions transactions = store.engineWith(settings -> settings.metrics(news -> {throw new IllegalStateException("the numbers are broken");
+        })).transactions;
 
         String answer = transactions.write(sql -> {
-            Transactions.reportAfterCommit(sql, new ClaimTakenOver());
+            sql.reportAfterCommit(new ClaimTakenOver());
             return "done";
         });
         transactions.report(new AdmissionExpired());

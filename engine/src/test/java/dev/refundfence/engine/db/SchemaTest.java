@@ -1,4 +1,6 @@
 package dev.refundfence.engine.db;
+import dev.refundfence.engine.types.Policy;
+import dev.refundfence.engine.Engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
@@ -155,7 +157,7 @@ class SchemaTest {
         for (SchemaAccess access : List.of(store.access, store.server.freshSchema())) {
             DatabaseLogin owner = new DatabaseLogin(access.url(), access.migrationUser(), access.migrationPassword());
             try (var pool = Databases.pool(owner, "owner", 1)) {
-                assertThat(new DatabaseChecks(new Transactions(pool), owner).isUserDeniedDeletingResponses())
+                assertThat(new DatabaseChecks(Engine.transactions(pool, Policy.DEFAULT), owner).isUserDeniedDeletingResponses())
                         .isFalse();
             }
         }

@@ -1,4 +1,6 @@
 package dev.refundfence.engine.db;
+import dev.refundfence.engine.types.Policy;
+import dev.refundfence.engine.Engine;
 
 import static dev.refundfence.engine.schema.Tables.PAYMENTS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
@@ -84,7 +86,7 @@ class TransactionTest {
     void connection_to_read_only_server_is_discarded() {
         String payment = store.payment();
         try (HikariDataSource pool = Databases.pool(store.login(), "standby", 1)) {
-            Transactions transactions = new Transactions(pool);
+            Transactions transactions = Engine.transactions(pool, Policy.DEFAULT);
             transactions.read(sql -> sql.execute("SET SESSION TRANSACTION READ ONLY"));
             assertThatThrownBy(() -> transactions.write(sql -> reserve(sql, payment, 1)))
                     .isInstanceOf(DatabaseFailedException.class);
@@ -99,7 +101,7 @@ class TransactionTest {
         try (HikariDataSource pool = Databases.pool(store.login(), "standby", 2)) {
             // A pool is emptied at most once a second, and not in its first.
             long oldEnough = System.nanoTime() + Duration.ofMillis(1_010).toNanos();
-            Transactions transactions = new Transactions(pool);
+            Transactions transactions = Engine.transactions(pool, Policy.DEFAULT);
             transactions.read(one -> {
                 transactions.read(other -> other.execute("SET SESSION TRANSACTION READ ONLY"));
                 return one.execute("SET SESSION TRANSACTION READ ONLY");
@@ -119,7 +121,7 @@ class TransactionTest {
     @Test
     void committed_transaction_succeeds_even_if_closing_connection_fails() {
         String payment = store.payment();
-        Transactions transactions = new Transactions(failingToTakeBack(store.pool));
+        Transactions transactions = Engine.transactions(failingToTakeBack(store.pool), Policy.DEFAULT);
         int rows = transactions.write(sql -> reserve(sql, payment, 1));
         assertThat(rows).isEqualTo(1);
         assertThat(reserved(payment)).isEqualTo(1);
@@ -164,7 +166,7 @@ class TransactionTest {
 
     private static void crossing(String mine, String yours, CyclicBarrier bothHoldOne, AtomicInteger rounds) {
         boolean[] met = {false};
-        new Transactions(store.pool).write(sql -> {
+        Engine.transactions(store.pool, Policy.DEFAULT).write(sql -> {
             rounds.incrementAndGet();
             reserve(sql, mine, 1);
             if (!met[0]) {
@@ -206,8 +208,9 @@ class TransactionTest {
     void database_backup_blocks_writes_but_not_reads(String lock) {
         String payment = store.payment();
         AtomicInteger rounds = new AtomicInteger();
-        Transactions transactions = new Transactions(new HikariDataSource());
-        try (var backup =
+        Engine engine = StoreFixture.engineOn(new HikariDataSource());
+Transactions transactions = engine.transactions;
+try (var backup =
                         DSL.using(store.access.url(), store.access.migrationUser(), store.access.migrationPassword());
                 var writes = Databases.forWriteRequests(store.login(), Duration.ofMillis(3_999));
                 var reads = Databases.forReadRequests(store.login(), Duration.ofSeconds(20))) {
@@ -220,7 +223,7 @@ class TransactionTest {
             transactions.beginRequest(reads);
 
             assertThat(rounds).hasValue(1);
-            assertThat(new Payments(transactions).find(StoreFixture.SHOP, payment))
+            assertThat(engine.payments.find(StoreFixture.SHOP, payment))
                     .isPresent();
         }
     }
@@ -230,7 +233,7 @@ class TransactionTest {
         TimeZone before = TimeZone.getDefault();
         TimeZone.setDefault(TimeZone.getTimeZone("Asia/Taipei"));
         try (HikariDataSource pool = Databases.pool(store.login(), "taipei", 1)) {
-            Transactions transactions = new Transactions(pool);
+            Transactions transactions = Engine.transactions(pool, Policy.DEFAULT);
             Instant read = transactions.read(DatabaseClock::read);
             BigDecimal epoch = transactions.read(sql -> sql.fetchSingle("SELECT UNIX_TIMESTAMP(CURRENT_TIMESTAMP(6))")
                     .get(0, BigDecimal.class));
@@ -263,7 +266,7 @@ class TransactionTest {
                 + "&rewriteBatchedStatements=true";
         DatabaseLogin login = new DatabaseLogin(url, store.access.user(), store.access.password());
         try (HikariDataSource pool = Databases.pool(login, "rules", 1)) {
-            Transactions transactions = new Transactions(pool);
+            Transactions transactions = Engine.transactions(pool, Policy.DEFAULT);
             String payment = store.payment();
             int matched = transactions.write(sql -> reserve(sql, payment, 0));
             assertThat(matched).isEqualTo(1);

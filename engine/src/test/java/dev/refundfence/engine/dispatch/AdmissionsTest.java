@@ -1,4 +1,8 @@
 package dev.refundfence.engine.dispatch;
+import dev.refundfence.engine.calls.ScriptedGateway;
+import dev.refundfence.engine.calls.Providers;
+import dev.refundfence.engine.types.Policy;
+import dev.refundfence.engine.Engine;
 
 import static dev.refundfence.engine.StoreFixture.ACCOUNT;
 import static dev.refundfence.engine.StoreFixture.CONTRACT;
@@ -60,9 +64,11 @@ class AdmissionsTest {
     private static final double ONE_IN_100_SECONDS = 0.01;
 
     private final StoreFixture store = StoreFixture.shared();
-    private final AtomicBoolean databaseAllowsSends = new AtomicBoolean(true);
+    private final List<ValidRefundRequest> started = new ArrayList<>();
     private final PermitBalances balances = new PermitBalances();
-    private final Admissions admissions = instance(store.transactions, balances);
+    private final Engine engine = StoreFixture.started(store.engineWith(settings -> settings.permitBalances(balances).workflowStarter(started::add)));
+private final Admissions admissions = engine.admissions;
+private final RefundIntake intake = engine.refundIntake;
 
     @AfterEach
     void close() {
@@ -119,7 +125,7 @@ class AdmissionsTest {
         timePasses();
 
         List<Admissions> others = IntStream.range(0, 3)
-                .mapToObj(n -> instance(store.transactions, new PermitBalances()))
+                .mapToObj(n -> instance( new PermitBalances()))
                 .toList();
         var rounds = others.stream()
                 .map(other -> CompletableFuture.supplyAsync(other::admitDueWork, Thread.ofVirtual()::start))
@@ -138,7 +144,7 @@ class AdmissionsTest {
         accept("shop", "single", 8, false);
         var rejected = new PermitBalances();
         IntStream.range(0, 100).forEach(n -> rejected.countRejection(LEDGER));
-        instance(store.transactions, rejected).admitDueWork().forEach(this::claim);
+        instance( rejected).admitDueWork().forEach(this::claim);
 
         timePasses();
         assertThat(admitted()).hasSize(1).allSatisfy(this::claim);
@@ -152,7 +158,7 @@ class AdmissionsTest {
 
     @Test
     void changing_the_rate_limit_cancels_the_automatic_slowdown() {
-        var controls = new ProviderControls(store.transactions);
+        var controls = store.engine.providerControls;
         IntStream.range(0, 1_000).forEach(n -> balances.countRejection(LEDGER));
         admissions.admitDueWork();
         assertThat(controls.get(LEDGER).slowdown().share()).isLessThan(1);
@@ -201,7 +207,7 @@ class AdmissionsTest {
                         List.of(LookupWay.LIST_BY_PAYMENT), Duration.ZERO, 2, Duration.ofSeconds(30), 3));
 
         List<Admissions.Work> work =
-                instance(new Admissions.Account(LEDGER, ACCOUNT, contract)).admitDueWork();
+                StoreFixture.started(store.engine(contract)).admissions.admitDueWork();
 
         assertThat(work).extracting(Admissions.Work::permits).containsExactly(new Permits(LEDGER, permits));
     }
@@ -209,8 +215,8 @@ class AdmissionsTest {
     @Test
     void failure_to_dispatch_for_one_provider_does_not_affect_other_providers() {
         long job = store.accepted();
-        Admissions both = instance(
-                new Admissions.Account(LEDGER, ACCOUNT, CONTRACT), new Admissions.Account("broken", ACCOUNT, CONTRACT));
+        var providers = new Providers(Map.of(LEDGER, new ScriptedGateway(), "broken", new ScriptedGateway()));
+Admissions both = StoreFixture.started(store.engine(providers, settings -> settings.permitBalances(balances))).admissions;
         store.asOwner("ALTER TABLE provider_rate_limits ADD CONSTRAINT ck_broken"
                 + " CHECK (provider <> 'broken' OR permits_used_until < '2000-01-01')");
         try {
@@ -359,10 +365,7 @@ class AdmissionsTest {
         assertThat(admitted()).extracting(Admissions.AdmittedRefund::jobId).containsExactly(lost.jobId());
 
         store.rows.resumeSends();
-        databaseAllowsSends.set(false);
-        assertThat(admitted()).isEmpty();
-
-        databaseAllowsSends.set(true);
+        assertThat(store.engine.admissions.admitDueWork()).as("an instance that has not checked the database").isEmpty();
         assertThat(admitted()).extracting(Admissions.AdmittedRefund::jobId).containsExactly(waiting);
     }
 
@@ -409,8 +412,7 @@ class AdmissionsTest {
 
     @Test
     void new_refund_starts_immediately_only_without_backlog() {
-        List<ValidRefundRequest> started = new ArrayList<>();
-        RefundIntake intake = startingAtOnce(started::add);
+        
         ValidRefundRequest first = StoreFixture.request(store.payment(), 1_500);
         admissions.admitDueWork();
 
@@ -428,8 +430,7 @@ class AdmissionsTest {
 
     @Test
     void second_refund_of_a_payment_is_queued_while_the_first_is_unfinished() {
-        List<ValidRefundRequest> started = new ArrayList<>();
-        RefundIntake intake = startingAtOnce(started::add);
+        
         String payment = store.payment();
         ValidRefundRequest first = StoreFixture.request(payment, 1_500);
         admissions.admitDueWork();
@@ -495,15 +496,6 @@ class AdmissionsTest {
         assertThat(admitted()).extracting(Admissions.AdmittedRefund::jobId).containsExactly(other);
     }
 
-    private RefundIntake startingAtOnce(Consumer<ValidRefundRequest> start) {
-        return new RefundIntake(
-                store.transactions,
-                StoreFixture::contract,
-                new DailyLimits(Map.of()),
-                Map.of(),
-                SingleOperatorLimits.NONE,
-                new WorkflowStart.AtOnce(admissions, start));
-    }
 
     @Test
     void individual_refund_can_skip_a_queue_of_bulk_refunds() {
@@ -521,7 +513,7 @@ class AdmissionsTest {
 
     @Test
     void duplicate_refund_request_does_not_count_toward_the_rate_limit() {
-        RefundIntake intake = startingAtOnce(request -> {});
+        
         ValidRefundRequest request = StoreFixture.request(store.payment(), 1_500);
         admissions.admitDueWork();
         intake.accept(request);
@@ -541,7 +533,7 @@ class AdmissionsTest {
         assertThat(claim(store.rows.key(job)).result()).isEqualTo(ClaimResult.Status.QUEUED);
         assertThat(store.rows.job(job).getLane()).isEqualTo(Lane.SINGLE);
         store.rows.changeTime(job, REFUND_JOBS.WAKE_AT, "wake_at - INTERVAL 1 SECOND");
-        assertThat(instance(store.transactions, new PermitBalances()).admitDueWork())
+        assertThat(instance( new PermitBalances()).admitDueWork())
                 .hasSize(1);
     }
 
@@ -585,29 +577,22 @@ class AdmissionsTest {
                     FROM refund_jobs, number, number more, (SELECT 'ready' AS state, 'bulk' AS lane, -1 AS due
                         UNION SELECT 'ready', 'poll', 720 UNION SELECT 'cancelled', 'no_call', NULL) kind""");
             large.rows.execute("ANALYZE TABLE refund_jobs");
-            Rows counters = new Rows(new Transactions(one));
+            Engine session = StoreFixture.started(StoreFixture.engineOn(one));
+Rows counters = new Rows(session.transactions);
             long before = counters.rowsRead();
 
             List<Admissions.Work> work =
-                    instance(new Transactions(one), balances).admitDueWork();
+                    session.admissions.admitDueWork();
 
             assertThat(work).anyMatch(each -> ((Admissions.AdmittedRefund) each).jobId() == like);
             assertThat(counters.rowsRead() - before).isLessThan(300);
         }
     }
 
-    private Admissions instance(Transactions transactions, PermitBalances own) {
-        return new Admissions(
-                transactions,
-                List.of(new Admissions.Account(LEDGER, ACCOUNT, CONTRACT)),
-                own,
-                Duration.ofHours(1),
-                databaseAllowsSends::get);
-    }
+private Admissions instance(PermitBalances own) {
+return StoreFixture.started(store.engineWith(settings -> settings.permitBalances(own))).admissions;
+}
 
-    private Admissions instance(Admissions.Account... accounts) {
-        return new Admissions(store.transactions, List.of(accounts), balances, Duration.ofHours(1), () -> true);
-    }
 
     /** Accepts refunds with the keys {@code name-0}, {@code name-1} and so on, and returns their ids. */
     private List<Long> accept(String callerName, String name, int count, boolean bulk) {

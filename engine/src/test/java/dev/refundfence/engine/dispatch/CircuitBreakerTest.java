@@ -47,15 +47,10 @@ class CircuitBreakerTest {
             ProviderContract.Alphabet.LETTERS_AND_DIGITS, 32, Duration.ofHours(1), ProviderContract.Resend.NO_PROMISE));
 
     private final StoreFixture store = StoreFixture.shared();
-    private final ProviderControls controls = new ProviderControls(store.transactions);
+    private final ProviderControls controls = store.engine.providerControls;
     private final ScriptedGateway provider = new ScriptedGateway();
     private final Worker worker = new Worker(store.pool, provider);
-    private final Admissions admissions = new Admissions(
-            store.transactions,
-            List.of(new Admissions.Account(LEDGER, ACCOUNT, WITHOUT_RESENDS)),
-            new PermitBalances(),
-            Duration.ofHours(1),
-            () -> true);
+    private final Admissions admissions = StoreFixture.started(store.engine(WITHOUT_RESENDS)).admissions;
 
     @AfterEach
     void close() {
@@ -221,7 +216,7 @@ class CircuitBreakerTest {
         store.rows.changeTime(store.accepted(), REFUND_JOBS.NEXT_RUN_AT, "UTC_TIMESTAMP(6) - INTERVAL 3 MINUTE");
         open();
 
-        assertThat(new Stalls(store.transactions, StoreFixture::account, () -> null)
+        assertThat(StoreFixture.started(store.engine).stalls
                         .check()
                         .stalls())
                 .extracting(Stalls.Stall::cause)

@@ -1,4 +1,6 @@
 package dev.refundfence.engine.dispatch;
+import dev.refundfence.engine.types.Policy;
+import dev.refundfence.engine.Engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -24,7 +26,7 @@ class PaymentReadQuotaTest {
     void fetching_payments_from_provider_respects_rate_limit() {
         try (StoreFixture store = StoreFixture.shared();
                 var oneSession = Databases.pool(store.login(), "read-quota", 1)) {
-            var quota = new PaymentReadQuota(new Transactions(oneSession));
+            var quota = new PaymentReadQuota(Engine.transactions(oneSession, Policy.DEFAULT));
             IntConsumer setClock = second -> DSL.using(oneSession, SQLDialect.MYSQL)
                     .transaction(session -> session.dsl().execute("SET timestamp = " + (1_600_000_000 + second)));
             Function<String, Optional<Long>> millisToWait =

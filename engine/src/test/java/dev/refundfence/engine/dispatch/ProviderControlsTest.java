@@ -36,7 +36,7 @@ class ProviderControlsTest {
         store.close();
     }
 
-    private final ProviderControls switches = new ProviderControls(store.transactions);
+    private final ProviderControls switches = store.engine.providerControls;
 
     @AfterEach
     void allIsAsBefore() {
@@ -112,7 +112,7 @@ class ProviderControlsTest {
 
     private static List<String> changes(String provider) {
         var all = new AuditLog.Filter(null, null, null, null, null);
-        return new AuditLog(store.transactions)
+        return store.engine.auditLog
                 .page(all, null, 100).reversed().stream()
                         .filter(entry -> entry.detail() != null && (entry.detail() + ",").startsWith(provider + ","))
                         .map(entry ->

@@ -1,4 +1,6 @@
 package dev.refundfence.engine.dispatch;
+import dev.refundfence.engine.StoreFixture;
+import com.zaxxer.hikari.HikariDataSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -12,7 +14,7 @@ class UnansweredSendsTest {
     private static final ProviderOutcome BAD_GATEWAY = new ProviderOutcome.Unknown("http_502");
     private static final ProviderOutcome DECLINED = new ProviderOutcome.Declined("no");
 
-    private final UnansweredSends sends = new UnansweredSends();
+    private final UnansweredSends sends = StoreFixture.engineOn(new HikariDataSource()).unansweredSends;
 
     @Test
     void timeouts_for_five_payments_in_a_row_count_as_an_outage() {

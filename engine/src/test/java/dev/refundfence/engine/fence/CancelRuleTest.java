@@ -36,14 +36,11 @@ class CancelRuleTest {
 
     // This provider does not store declines under the idempotency key, so a declined refund needs review instead of
     // failing.
-    private final ClosingSteps writes = new ClosingSteps(
-            store.transactions,
-            "worker",
-            any -> StoreFixture.CONTRACT.with(new ProviderContract.KeyPromise(
+    private final ClosingSteps writes = new ClosingSteps(store.engine(StoreFixture.CONTRACT.with(new ProviderContract.KeyPromise(
                     ProviderContract.Alphabet.LETTERS_AND_DIGITS,
                     32,
                     Duration.ofDays(7),
-                    ProviderContract.Resend.REPLAYS_ACCEPTED)));
+                    ProviderContract.Resend.REPLAYS_ACCEPTED))).fencedWrites);
 
     private final String payment = store.payment();
     private final long job = store.accepted(payment);

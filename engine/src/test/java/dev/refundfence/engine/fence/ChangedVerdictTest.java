@@ -37,7 +37,7 @@ class ChangedVerdictTest {
 
     private final List<MetricEvent> metrics = new ArrayList<>();
     private final FencedWrites writes =
-            new FencedWrites(new Transactions(store.pool, metrics::add), "worker", StoreFixture::contract);
+            store.engineWith(settings -> settings.metrics(metrics::add)).fencedWrites;
 
     @ParameterizedTest
     @CsvSource({

@@ -1,4 +1,10 @@
 package dev.refundfence.engine.fence;
+import dev.refundfence.engine.calls.ScriptedGateway;
+import dev.refundfence.provider.ProviderContract;
+import java.time.Instant;
+import dev.refundfence.engine.Engine;
+import dev.refundfence.provider.ledger.LedgerContract;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import static dev.refundfence.engine.fence.Claims.RateLimiter.UNLIMITED;
 import static dev.refundfence.engine.schema.Tables.REFUND_ATTEMPTS;
@@ -117,10 +123,7 @@ class ClaimsTest {
 
     @Test
     void worker_with_different_provider_account_cannot_claim_refund() {
-        Claims other = new Claims(
-                store.transactions,
-                new Claims.Holder("worker-2", any -> Duration.ofSeconds(30)),
-                provider -> "acct_other");
+        Claims other = workerForAnotherAccount().claims;
         Fence lost = store.newClaim();
         store.rows.expireLease(lost.jobId());
         assertPaused(other.claim(store.rows.key(lost.jobId()), UUID.randomUUID(), UNLIMITED), "wrong_account");
@@ -150,16 +153,29 @@ class ClaimsTest {
     /** Has a worker for another account claim a refund that has been due for over an hour. Returns the refund's state after the write. */
     private static RefundState runWorkerForAnotherAccount(long job) {
         store.rows.changeTime(job, REFUND_JOBS.NEXT_RUN_AT, "UTC_TIMESTAMP(6) - INTERVAL 61 MINUTE");
-        var holder = new Claims.Holder("worker-2", any -> Duration.ofSeconds(30));
-        ClaimResult claim = new Claims(store.transactions, holder, provider -> "acct_other")
+        Engine other = workerForAnotherAccount();
+ClaimResult claim = other.claims
                 .claim(store.rows.key(job), UUID.randomUUID(), UNLIMITED);
-        var calls = new FencedCalls(
-                store.transactions, StoreFixture::contract, provider -> "acct_other", StoreFixture.BEGIN_WITHIN);
-
-        assertThat(calls.begin(claim.fence(), claim.refund().nextAction(), PaymentRead.NOT_READ, 0, send -> "request"))
+        assertThat(other.fencedCalls.begin(claim.fence(), claim.refund().nextAction(), PaymentRead.NOT_READ, 0, send -> "request"))
                 .satisfies(ResultCode.stoppedBy(StopReason.WRONG_ACCOUNT));
         return store.writes.write(claim.fence()).refund().state();
-    }
+}
+
+private static Engine workerForAnotherAccount() {
+return store.engine(new ScriptedGateway(StoreFixture.CONTRACT, "acct_other"), settings -> settings.workerName("worker-2"));
+}
+
+@ParameterizedTest
+@CsvSource({"3, PT30S", "30, PT98S"})
+void worker_may_hold_a_refund_longer_if_the_provider_timeout_is_raised(int readSeconds, Duration lease) {
+var limits = new ProviderContract.HttpLimits(Duration.ofSeconds(3), Duration.ofSeconds(readSeconds), 50);
+long job = store.accepted();
+
+store.engine(LedgerContract.DEFAULT.with(limits)).claims.claim(store.rows.key(job), UUID.randomUUID(), UNLIMITED);
+
+Instant claimedAt = store.transactions.read(tx -> tx.fetchValue(REFUND_ATTEMPTS.CLAIMED_AT, REFUND_ATTEMPTS.JOB_ID.eq(job)));
+assertThat(store.rows.job(job).getLeaseUntil()).isEqualTo(claimedAt.plus(lease));
+}
 
     @Test
     void pausing_provider_blocks_sending_refunds_but_not_looking_them_up() {

@@ -12,9 +12,6 @@ import java.util.function.Function;
 /** Ends a claim as the workflow does: runs the step for the expected decision, and then another step if the decision has changed. */
 public record ClosingSteps(FencedWrites fenced) {
 
-    public ClosingSteps(Transactions transactions, String worker, Function<String, ProviderContract> contracts) {
-        this(new FencedWrites(transactions, worker, contracts));
-    }
 
     /** Runs {@code step} for the first verdict, and again for each new verdict that it returns. */
     public static WriteResult follow(Verdict first, Function<Verdict, WriteResult> step) {

@@ -1,4 +1,6 @@
 package dev.refundfence.engine.fence;
+import dev.refundfence.engine.db.Tx;
+import dev.refundfence.engine.db.RawTransactions;
 
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 import static dev.refundfence.refund.ClaimResult.Status.CLOSED;
@@ -63,7 +65,7 @@ class DelayedStatementTest {
     }
 
     /** The real statement, built from a row that was read while the stale worker still held the claim. */
-    private static Function<DSLContext, Runnable> withTheFence(Fence old) {
+    private static Function<Tx, Runnable> withTheFence(Fence old) {
         return sql -> {
             LockedRefund refund = sendAgain(sql, old);
             return () -> new FenceStatements(sql, old).endClaim(RefundState.READY, refund.row);
@@ -71,7 +73,7 @@ class DelayedStatementTest {
     }
 
     /** The same statement without the fence in its WHERE clause. */
-    private static Function<DSLContext, Runnable> withoutTheFence(Fence old) {
+    private static Function<Tx, Runnable> withoutTheFence(Fence old) {
         return sql -> {
             LockedRefund refund = sendAgain(sql, old);
             return () -> sql.update(REFUND_JOBS)
@@ -81,7 +83,7 @@ class DelayedStatementTest {
         };
     }
 
-    private static LockedRefund sendAgain(DSLContext sql, Fence old) {
+    private static LockedRefund sendAgain(Tx sql, Fence old) {
         LockedRefund refund = ClaimedRefund.lock(sql, old).refund;
         refund.row.setState(RefundState.READY);
         refund.row.setNextAction(NextAction.SEND);
@@ -157,11 +159,10 @@ class DelayedStatementTest {
      * @param successor the next worker, which writes first and holds the row lock until the delayed statement waits for it
      */
     private static <T> T runDelayed(
-            boolean autocommit, Function<DSLContext, Runnable> delayed, Supplier<Callable<T>> successor) {
+            boolean autocommit, Function<Tx, Runnable> delayed, Supplier<Callable<T>> successor) {
         DatabaseLogin login = proxy.through(store.login());
         try (Connection cut = DriverManager.getConnection(login.url(), login.user(), login.password())) {
-            DSLContext sql = DSL.using(cut, SQLDialect.MYSQL);
-            sql.data(Transactions.class, store.transactions);
+            Tx sql = RawTransactions.on(cut, store.transactions);
             // Runs under autocommit, so that the lock is released immediately.
             Runnable statement = delayed.apply(sql);
             cut.setAutoCommit(autocommit);

@@ -160,7 +160,7 @@ class FenceStatementsTest {
 
         WriteResult result = store.writes.fenced().write(fence, Verdict.COMPLETE, (refund, contract) -> {
             // Simulates a takeover that the lock failed to prevent.
-            refund.sql.execute("UPDATE refund_jobs SET attempt = 2 WHERE id = ?", fence.jobId());
+            refund.tx.execute("UPDATE refund_jobs SET attempt = 2 WHERE id = ?", fence.jobId());
             return new Decision.Complete("pr-" + fence.jobId());
         });
 

@@ -1,4 +1,5 @@
 package dev.refundfence.engine.fence;
+import dev.refundfence.engine.calls.ScriptedGateway;
 
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -120,8 +121,7 @@ class FencedCallsTest {
 
     @Test
     void worker_with_different_provider_account_cannot_call_provider() {
-        FencedCalls other = new FencedCalls(
-                store.transactions, StoreFixture::contract, provider -> "acct_other", StoreFixture.BEGIN_WITHIN);
+        FencedCalls other = store.engine(new ScriptedGateway(StoreFixture.CONTRACT, "acct_other")).fencedCalls;
         Fence send = store.newClaim();
         Fence lookUp = store.takeOver(store.newClaim());
         assertThat(other.begin(send, NextAction.SEND, PaymentRead.NOT_READ, 0, sendRequest -> ""))
@@ -287,13 +287,12 @@ class FencedCallsTest {
         ProviderContract reading = StoreFixture.CONTRACT
                 .with(new ProviderContract.Capabilities(false, true, Map.of(), true))
                 .with(new ProviderContract.HttpLimits(Duration.ofSeconds(3), Duration.ofSeconds(4), 1));
-        return new FencedCalls(store.transactions, any -> reading, StoreFixture::account, beginWithin);
+        return store.engine(new ScriptedGateway(reading), settings -> settings.maxDelayAfterClaim(beginWithin)).fencedCalls;
     }
 
     @Test
     void provider_call_is_blocked_if_started_too_long_after_claim() {
-        FencedCalls prompt = new FencedCalls(
-                store.transactions, StoreFixture::contract, StoreFixture::account, FencedCalls.MAX_DELAY_AFTER_CLAIM);
+        FencedCalls prompt = store.engineWith(settings -> settings.maxDelayAfterClaim(FencedCalls.MAX_DELAY_AFTER_CLAIM)).fencedCalls;
         Fence fence = store.newClaim();
         store.rows.advanceTime(fence.jobId(), "6 SECOND");
         assertThat(prompt.begin(fence, NextAction.SEND, PaymentRead.NOT_READ, 0, send -> "request"))

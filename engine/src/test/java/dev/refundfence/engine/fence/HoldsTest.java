@@ -1,4 +1,6 @@
 package dev.refundfence.engine.fence;
+import dev.refundfence.engine.types.Policy;
+import dev.refundfence.engine.Engine;
 
 import static dev.refundfence.provider.Dispute.Status.LOST;
 import static dev.refundfence.provider.Dispute.Status.OPEN;
@@ -74,7 +76,7 @@ class HoldsTest {
         store.claim(job);
 
         assertThat(store.rows.job(job).getDueAt()).isNull();
-        assertThat(new BacklogCounts(store.transactions).read().oldestAgeSeconds())
+        assertThat(store.engine.backlogCounts.read().oldestAgeSeconds())
                 .containsEntry("ledger", 0L);
     }
 
@@ -83,7 +85,7 @@ class HoldsTest {
         report(OPEN);
         store.rows.execute("UPDATE refund_jobs SET waiting_since = waiting_since - INTERVAL 31 DAY");
 
-        assertThat(new BacklogCounts(store.transactions).read().longestHoldSeconds())
+        assertThat(store.engine.backlogCounts.read().longestHoldSeconds())
                 .containsEntry("approval", 0L)
                 .hasEntrySatisfying("disputed", seconds -> assertThat(seconds).isGreaterThan(30 * 86_400));
     }
@@ -143,7 +145,7 @@ class HoldsTest {
     @EnumSource
     void text_of_the_pause_reason_does_not_affect_refunds(StopReason words) {
         Fence fence = store.claimed(job);
-        new ProviderControls(store.transactions)
+        store.engine.providerControls
                 .change(
                         StoreFixture.LEDGER,
                         ProviderControl.Change.PAUSE,
@@ -219,7 +221,7 @@ class HoldsTest {
             store.accepted(paymentId);
         }
         try (var one = Databases.pool(store.login(), "one", 1)) {
-            var session = new Transactions(one);
+            var session = Engine.transactions(one, Policy.DEFAULT);
             long before = new Rows(session).rowsRead();
             session.read(sql -> {
                 LockedPayment payment = LockedPayment.lockExisting(sql, StoreFixture.SHOP.value(), paymentId);

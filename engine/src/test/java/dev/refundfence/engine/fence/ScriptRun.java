@@ -1,4 +1,6 @@
 package dev.refundfence.engine.fence;
+import dev.refundfence.engine.types.Policy;
+import dev.refundfence.engine.Engine;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.engine.Concurrently;
@@ -30,15 +32,14 @@ final class ScriptRun implements AutoCloseable {
 
     private final StoreFixture store;
     private final List<HikariDataSource> pools = new ArrayList<>();
-    private final List<Transactions> connections = new ArrayList<>();
+    private final Transactions lastSession;
 
     ScriptRun(StoreFixture store) {
         this.store = store;
         for (int session = 0; session < SESSIONS; session++) {
-            HikariDataSource pool = Databases.pool(store.login(), "session-" + session, 1);
-            pools.add(pool);
-            connections.add(new Transactions(pool));
-        }
+            pools.add(Databases.pool(store.login(), "session-" + session, 1));
+}
+lastSession = Engine.transactions(pools.getLast(), Policy.DEFAULT);
     }
 
     /**
@@ -59,9 +60,8 @@ final class ScriptRun implements AutoCloseable {
     @Nullable
     Difference play(Script script) {
         ScriptedRefund refund = new ScriptedRefund(store);
-        List<ScriptedOperation> sessions = connections.stream()
-                .map(connection ->
-                        new ScriptedOperation(new ScriptSession(connection, promise(script.contract())), refund, store))
+        List<ScriptedOperation> sessions = pools.stream().map(pool ->
+                        new ScriptedOperation(new ScriptSession(pool, promise(script.contract())), refund, store))
                 .toList();
         for (int number = 0; number < script.lines().size(); number++) {
             Line line = script.lines().get(number);
@@ -69,14 +69,14 @@ final class ScriptRun implements AutoCloseable {
                 continue;
             }
             List<String> results = results(line, sessions);
-            Outcome real = new Outcome(results, refund.snapshot(connections.getLast()));
+            Outcome real = new Outcome(results, refund.snapshot(lastSession));
             if (!line.isTime() && !line.allowed().contains(real)) {
                 // The code is stricter than the model here: it rejects a manual payout until a lookup has checked the
                 // hint. The model has recorded the payout, so the rest of the script cannot be compared.
                 boolean transferMustWait = results.equals(List.of(Obstacle.MAY_BE_PAID.name()))
                         && line.requests().getFirst().operation() instanceof Operation.Resolve resolving
                         && resolving.resolution() == Resolution.PAID_ANOTHER_WAY
-                        && refund.hasHintAgainstFailure(connections.getLast());
+                        && refund.hasHintAgainstFailure(lastSession);
                 return transferMustWait ? null : new Difference(script, number, real);
             }
         }

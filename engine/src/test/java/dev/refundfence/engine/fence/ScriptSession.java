@@ -1,4 +1,7 @@
 package dev.refundfence.engine.fence;
+import dev.refundfence.engine.calls.ScriptedGateway;
+import dev.refundfence.engine.Engine;
+import javax.sql.DataSource;
 
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.db.Transactions;
@@ -24,19 +27,14 @@ final class ScriptSession {
     final Resolutions resolutions;
     final Cancellations cancels;
 
-    ScriptSession(Transactions transactions, ProviderContract contract) {
-        this.contract = contract;
-        Claims.Holder holder = new Claims.Holder("worker-1", any -> LEASE);
-        claims = new Claims(transactions, holder, StoreFixture::account);
-        calls = new FencedCalls(transactions, provider -> contract, StoreFixture::account, LEASE);
-        writes = new FencedWrites(transactions, holder.worker(), provider -> contract);
-        events = new EvidenceInbox(transactions);
-        resolutions = new Resolutions(
-                transactions,
-                provider -> contract,
-                query -> PaymentRead.NOT_READ,
-                StoreFixture.STAFF,
-                new DailyLimits(Map.of()));
-        cancels = new Cancellations(transactions);
+    ScriptSession(DataSource database, ProviderContract contract) {
+this.contract = contract;
+Engine engine = StoreFixture.builder(database, new ScriptedGateway(contract)).lease(LEASE).maxDelayAfterClaim(LEASE).build();
+claims = engine.claims;
+calls = engine.fencedCalls;
+writes = engine.fencedWrites;
+events = engine.evidenceInbox;
+resolutions = engine.resolutions;
+cancels = engine.cancellations;
     }
 }

@@ -140,7 +140,7 @@ class ScriptTest {
 
     private static void play(ScriptedRefund refund, List<Operation> operations) {
         var session =
-                new ScriptedOperation(new ScriptSession(store.transactions, StoreFixture.CONTRACT), refund, store);
+                new ScriptedOperation(new ScriptSession(store.pool, StoreFixture.CONTRACT), refund, store);
         operations.forEach(session::run);
     }
 

@@ -102,7 +102,7 @@ record ScriptedOperation(ScriptSession session, ScriptedRefund refund, StoreFixt
     /** Applies the model's decision, and records which outcome the real policy saw and whether it would have completed the refund. */
     private String write(Operation.Write write) {
         StringBuilder read = new StringBuilder();
-        FencedWrites.Policy policy = (locked, contract) -> {
+        FencedWrites.Decider policy = (locked, contract) -> {
             // A transaction that has lost a deadlock runs again.
             read.setLength(0);
             read.append(reading(locked, FencedWrites.decide(locked, contract) instanceof Decision.Complete));
@@ -165,7 +165,7 @@ record ScriptedOperation(ScriptSession session, ScriptedRefund refund, StoreFixt
                 new Proposal(new Subject.OfRefund(refund.key), seen, resolution, details, grounds, "ann"),
                 Resolutions.DecisionMode.SINGLE);
         if (result instanceof ResolutionResult.AwaitingApproval waiting) {
-            String effect = new Reviews(store.transactions)
+            String effect = store.engine.reviews
                     .proposals(List.of(waiting.id()))
                     .getFirst()
                     .effect();

@@ -144,11 +144,7 @@ class SendRulesReviewTest {
     @Test
     void one_cent_dashboard_refund_is_a_possible_duplicate_if_the_threshold_is_zero() {
         Reports.dashboardRefund(store, payment, 1);
-        var strict = new FencedCalls(
-                new Transactions(store.pool, event -> {}, 0),
-                StoreFixture::contract,
-                StoreFixture::account,
-                StoreFixture.BEGIN_WITHIN);
+        var strict = store.engine(StoreFixture.POLICY.withDuplicateThreshold(0)).fencedCalls;
 
         assertThat(StoreFixture.begin(strict, store.claimed(job), SEND))
                 .satisfies(ResultCode.stoppedBy(StopReason.POSSIBLE_DUPLICATE));

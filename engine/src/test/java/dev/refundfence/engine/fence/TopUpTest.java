@@ -1,4 +1,5 @@
 package dev.refundfence.engine.fence;
+import dev.refundfence.engine.Engine;
 
 import static dev.refundfence.core.NextAction.RECONCILE;
 import static dev.refundfence.core.NextAction.SEND;
@@ -71,10 +72,10 @@ class TopUpTest {
     @AutoClose
     private final StoreFixture store = StoreFixture.shared();
 
-    private final FencedCalls calls =
-            new FencedCalls(store.transactions, any -> CONTRACT, StoreFixture::account, StoreFixture.BEGIN_WITHIN);
-    private final ClosingSteps writes = new ClosingSteps(store.transactions, "worker", any -> CONTRACT);
-    private final LowBalances balances = new LowBalances(store.transactions);
+    private final Engine engine = store.engine(CONTRACT);
+private final FencedCalls calls = engine.fencedCalls;
+    private final ClosingSteps writes = new ClosingSteps(engine.fencedWrites);
+    private final LowBalances balances = store.engine.lowBalances;
 
     @Test
     void adding_funds_retries_each_waiting_refund_once() {
@@ -176,7 +177,7 @@ class TopUpTest {
         String payment = "debit-" + store.rows.job(job).getPaymentId();
         var rejected = new ParsedRefund(
                 "pr-1", first, payment, AMOUNT, ReportedRefund.Status.FAILED, "low", INSUFFICIENT_BALANCE);
-        new EvidenceInbox(store.transactions).store(WEBHOOKS, rejected.toEvent("again", "{}"));
+        store.engine.evidenceInbox.store(WEBHOOKS, rejected.toEvent("again", "{}"));
         store.rows.advanceTime(job, "2 HOUR");
         call(job, RECONCILE, Unknown.LOOKUP_UNSUPPORTED);
         store.rows.advanceTime(job, "1 MINUTE");
@@ -195,7 +196,7 @@ class TopUpTest {
 
         var line = new SettlementLine(
                 1, first, "pr-1", AMOUNT, SettlementLine.Status.RETURNED, List.of(), "", false, null);
-        new EvidenceInbox(store.transactions).store(StoreFixture.LEDGER, StoreFixture.ACCOUNT, line);
+        store.engine.evidenceInbox.store(StoreFixture.LEDGER, StoreFixture.ACCOUNT, line);
 
         Outflow paid = store.transactions.read(
                 sql -> Outflows.toOutflow(Outflows.findRefund(sql, StoreFixture.LEDGER, StoreFixture.ACCOUNT, "pr-2")));
@@ -348,7 +349,7 @@ class TopUpTest {
     }
 
     private void topUp() {
-        new ProviderControls(store.transactions)
+        store.engine.providerControls
                 .reportTopUp(StoreFixture.LEDGER, new ProviderControls.ProviderControl.AuditInfo("ann", "transfer 7"));
     }
 

@@ -123,7 +123,7 @@ class TransitionsTest {
         store.paymentIntake.register(
                 payment,
                 new DeclaredHistory(
-                        List.of(earlier), StoreFixture.contract(StoreFixture.LEDGER), null, List.of(), null));
+                        List.of(earlier), StoreFixture.CONTRACT, null, List.of(), null));
         return store.transactions.read(
                 sql -> Jobs.find(sql, new RefundKey(StoreFixture.SHOP, new OperationKey("old-key")))
                         .getId());

@@ -42,7 +42,7 @@ class UnfencedWritesTest {
     @Test
     void refund_state_cannot_be_changed_based_on_outdated_row() {
         assertRejected(store.accepted(), stale -> {
-                    cancel(LockedRefund.lock(stale.sql, stale.row.getId()));
+                    cancel(LockedRefund.lock(stale.tx, stale.row.getId()));
                     cancel(stale);
                 })
                 .hasMessageContaining("changed while it was locked");
@@ -51,7 +51,7 @@ class UnfencedWritesTest {
     @Test
     void refund_cannot_be_rescheduled_based_on_outdated_row() {
         assertRejected(store.accepted(), stale -> {
-                    cancel(LockedRefund.lock(stale.sql, stale.row.getId()));
+                    cancel(LockedRefund.lock(stale.tx, stale.row.getId()));
                     stale.row.setWakeAt(stale.now().plusSeconds(60));
                     RefundSchedule.saveWakeUpIfChanged(stale);
                 })

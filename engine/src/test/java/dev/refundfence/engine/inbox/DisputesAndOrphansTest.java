@@ -30,8 +30,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class DisputesAndOrphansTest {
     private static final Origin LEDGER = Reports.webhooks(StoreFixture.LEDGER, StoreFixture.ACCOUNT, false);
     static StoreFixture store;
-    private final EvidenceInbox events = new EvidenceInbox(store.transactions);
-    private final Reviews reviews = new Reviews(store.transactions);
+    private final EvidenceInbox events = store.engine.evidenceInbox;
+    private final Reviews reviews = store.engine.reviews;
 
     @BeforeAll
     static void migrate() {
@@ -94,7 +94,7 @@ class DisputesAndOrphansTest {
         orphan("re_void", "failed");
 
         assertThat(reviews.orphans(0, 10).items()).extracting(Orphan::id).containsExactly(open);
-        assertThat(new BacklogCounts(store.transactions).alerts().orphans()).isEqualTo(1);
+        assertThat(store.engine.backlogCounts.alerts().orphans()).isEqualTo(1);
     }
 
     @ParameterizedTest
@@ -112,7 +112,7 @@ class DisputesAndOrphansTest {
                 new Payment(StoreFixture.SHOP, id, new Payment.ProviderRef("second", "uk", id), new Money(100, "EUR")));
         var event = new WebhookMessage.Disputed(new Dispute(id, List.of(id), Dispute.Status.OPEN, null, null));
 
-        new WebhookInbox(store.transactions)
+        store.engine.webhookInbox
                 .store(
                         new ParsedWebhook(LEDGER, atFirst.equals("own") ? event : event.ofOtherAccount("uk")),
                         List.of(new ParsedWebhook(
@@ -135,7 +135,7 @@ class DisputesAndOrphansTest {
         String payment = UUID.randomUUID().toString();
         for (Dispute.Status status : List.of(Dispute.Status.OPEN, Dispute.Status.LOST)) {
             var event = new WebhookMessage.Disputed(new Dispute(payment, List.of(payment), status, null, null));
-            new WebhookInbox(store.transactions)
+            store.engine.webhookInbox
                     .store(new ParsedWebhook(LEDGER, isOfOtherAccount ? event.ofOtherAccount("uk") : event), List.of());
 
             List<Long> listed = reviews.recentOrphans(10).stream()

@@ -220,7 +220,7 @@ class EvidenceInboxTest {
     }
 
     private static EvidenceInbox events() {
-        return new EvidenceInbox(store.transactions);
+        return store.engine.evidenceInbox;
     }
 
     private static InboxResult.Matched storeMatched(Origin origin, ProviderEvent event) {

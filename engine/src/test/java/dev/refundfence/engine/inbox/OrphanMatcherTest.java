@@ -41,7 +41,7 @@ class OrphanMatcherTest {
     @BeforeEach
     void migrate() {
         store = StoreFixture.shared();
-        orphans = new OrphanMatcher(store.transactions);
+        orphans = store.engine.orphanMatcher;
     }
 
     @AfterEach
@@ -60,7 +60,7 @@ class OrphanMatcherTest {
         assertThat(orphans.matchNext(10)).isEqualTo(1);
         assertThat(store.rows.unread(fence.jobId())).containsExactly(observationId);
         assertThat(store.claim(fence.jobId()).result()).isEqualTo(CLAIMED);
-        assertThat(new Reviews(store.transactions).orphans(0, 10).items()).isEmpty();
+        assertThat(store.engine.reviews.orphans(0, 10).items()).isEmpty();
         assertThat(store.rows.history(fence.jobId()).observations())
                 .singleElement()
                 .satisfies(hint -> assertThat(hint.isProof()).isFalse());
@@ -69,7 +69,7 @@ class OrphanMatcherTest {
     @Test
     void webhook_that_arrived_before_refund_completed_triggers_lookup() {
         Fence fence = store.newClaim();
-        new EvidenceInbox(store.transactions).store(LEDGER, ProviderEvent.changed("early", "pr-" + fence.jobId()));
+        store.engine.evidenceInbox.store(LEDGER, ProviderEvent.changed("early", "pr-" + fence.jobId()));
         store.callAndWrite(fence, NextAction.SEND, StoreFixture.succeeded(fence));
         assertThat(orphans.matchNext(10)).isEqualTo(1);
         assertThat(store.rows.outflow("pr-" + fence.jobId()).getNextLookupAt()).isNotNull();
@@ -80,7 +80,7 @@ class OrphanMatcherTest {
         Fence fence = store.newClaim();
         var line = new SettlementLine(
                 1, null, "pr-" + fence.jobId(), new Money(1_500, "EUR"), SettlementLine.Status.RETURNED);
-        new EvidenceInbox(store.transactions).store(StoreFixture.LEDGER, StoreFixture.ACCOUNT, line);
+        store.engine.evidenceInbox.store(StoreFixture.LEDGER, StoreFixture.ACCOUNT, line);
         store.callAndWrite(fence, NextAction.SEND, StoreFixture.succeeded(fence));
         assertThat(orphans.matchNext(10)).isEqualTo(1);
         assertThat(store.rows.outflow("pr-" + fence.jobId()).getNextLookupAt()).isNotNull();
@@ -145,7 +145,7 @@ class OrphanMatcherTest {
                 new RefundRef(key, id),
                 send -> new Succeeded(id),
                 new Response("OK", null, "{}"));
-        return ((Unmatched) new EvidenceInbox(store.transactions).store(origin, event)).observationId();
+        return ((Unmatched) store.engine.evidenceInbox.store(origin, event)).observationId();
     }
 
     private void storeProviderRefundId(Fence fence) {

@@ -1,4 +1,5 @@
 package dev.refundfence.engine.intake;
+import dev.refundfence.engine.types.Policy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -26,8 +27,8 @@ class DailyLimitsTest {
     }
 
     private String submit(ValidRefundRequest request) {
-        DailyLimits limits = new DailyLimits(Map.of("shop", Map.of("EUR", 1000L)));
-        IntakeResult result = StoreFixture.intake(store.transactions, StoreFixture::contract, limits, Map.of())
+        Policy limits = StoreFixture.POLICY.withDailyLimits(Map.of("shop", Map.of("EUR", 1000L)));
+        IntakeResult result = store.engine(limits).refundIntake
                 .accept(request);
         return result instanceof IntakeResult.Rejected rejected
                 ? rejected.code().word()

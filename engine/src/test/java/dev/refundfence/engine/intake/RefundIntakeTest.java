@@ -1,4 +1,5 @@
 package dev.refundfence.engine.intake;
+import dev.refundfence.engine.calls.Providers;
 
 import static dev.refundfence.engine.schema.Tables.OUTBOX_EVENTS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
@@ -161,7 +162,7 @@ class RefundIntakeTest {
     void partial_refund_is_rejected_if_provider_lacks_support() {
         Capabilities wholeOnly = new Capabilities(false, false, Map.of());
         RefundIntake strict =
-                StoreFixture.intake(store.transactions, provider -> StoreFixture.CONTRACT.with(wholeOnly));
+                store.engine(StoreFixture.CONTRACT.with(wholeOnly)).refundIntake;
         String payment = store.payment(10_000, "EUR");
         Rejected part = (Rejected) strict.accept(StoreFixture.request("k-part", payment, eur(9_999)));
         assertThat(part.code()).isEqualTo(RejectionCode.AMOUNT_INVALID);
@@ -257,7 +258,7 @@ class RefundIntakeTest {
 
     @Test
     void request_rejected_for_an_unconfigured_provider_succeeds_once_it_is_configured() {
-        RefundIntake elsewhere = StoreFixture.intake(store.transactions, provider -> null);
+        RefundIntake elsewhere = store.engine(new Providers(Map.of()), settings -> settings).refundIntake;
         ValidRefundRequest request = StoreFixture.request(store.payment(), 1_500);
         assertThat(elsewhere.accept(request)).isInstanceOfSatisfying(Rejected.class, rejected -> {
             assertThat(rejected.code()).isEqualTo(RejectionCode.PROVIDER_UNKNOWN);

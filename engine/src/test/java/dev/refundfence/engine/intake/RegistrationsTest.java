@@ -57,9 +57,7 @@ class RegistrationsTest {
         "UNREACHABLE, check refunds.providers.ledger.base-url"
     })
     void failure_to_fetch_a_payment_says_which_setting_to_check(StopReason reason, String fix) {
-        var registrations = new Registrations(
-                store.transactions,
-                new ScriptedGateway().failingToFindPayments(reason).alone());
+        var registrations = store.engine(new ScriptedGateway().failingToFindPayments(reason)).registrations;
         var unread = new ValidPaymentRequest.ProviderRef("ledger", null, "wallet/unread");
 
         assertThat(registrations.register(new ValidPaymentRequest(StoreFixture.SHOP, "pay-unread", unread, null)))
@@ -70,7 +68,7 @@ class RegistrationsTest {
     }
 
     private static RegistrationResult register(String id, String atProvider, Money captured) {
-        return new Registrations(store.transactions, new ScriptedGateway().alone())
+        return store.engine.registrations
                 .register(new ValidPaymentRequest(
                         StoreFixture.SHOP,
                         id,

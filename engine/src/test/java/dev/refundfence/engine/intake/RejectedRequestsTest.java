@@ -38,7 +38,7 @@ class RejectedRequestsTest {
     @AutoClose
     private final StoreFixture store = StoreFixture.shared();
 
-    private final RejectedRequests rejected = new RejectedRequests(store.transactions);
+    private final RejectedRequests rejected = store.engine.rejectedRequests;
     private final ValidRefundRequest request = StoreFixture.request(store.payment(), 1_500);
     private final String key = request.key().operationKey().value();
     private final String otherCaller = UUID.randomUUID().toString();

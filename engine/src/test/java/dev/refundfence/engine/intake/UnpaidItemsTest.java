@@ -48,8 +48,8 @@ class UnpaidItemsTest {
     @AutoClose
     private final StoreFixture store = StoreFixture.shared();
 
-    private final WorkList workList = new WorkList(store.transactions);
-    private final RejectedRequests requests = new RejectedRequests(store.transactions);
+    private final WorkList workList = store.engine.workList;
+    private final RejectedRequests requests = store.engine.rejectedRequests;
     private final String payment = store.payment();
 
     @Test
@@ -127,7 +127,7 @@ class UnpaidItemsTest {
     @Test
     void customer_stays_in_the_inbox_if_the_shops_successor_is_not_approved_or_is_cancelled() {
         fail("shirt");
-        StoreFixture.intake(store.transactions, StoreFixture::contract, new DailyLimits(Map.of()), Map.of("EUR", 100L))
+        store.engine(StoreFixture.POLICY.withApprovalAbove(Map.of("EUR", 100L))).refundIntake
                 .accept(request("shirt:again", payment, 1_500));
         assertThat(refunds()).containsExactly("shirt:again held_approval");
         store.transactions.write(sql -> {
@@ -399,7 +399,7 @@ class UnpaidItemsTest {
     }
 
     private @Nullable String reportedCode(String key) {
-        return Objects.requireNonNull(new RefundQueries(store.transactions).find(key(key)))
+        return Objects.requireNonNull(store.engine.refundQueries.find(key(key)))
                 .refund()
                 .failureCode();
     }

@@ -1,4 +1,6 @@
 package dev.refundfence.engine.migration;
+import dev.refundfence.engine.types.Policy;
+import dev.refundfence.engine.Engine;
 
 import static dev.refundfence.engine.schema.Tables.PAYMENTS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
@@ -32,14 +34,16 @@ class ConversionTest {
 
     private static TestDatabase database;
     private static HikariDataSource pool;
-    private static Transactions transactions;
+    private static Engine engine;
+private static Transactions transactions;
 
     @BeforeAll
     static void convert() {
         database = TestDatabase.withRareRows();
         database.migrate();
         pool = Databases.pool(database.login(), "converted", 1);
-        transactions = new Transactions(pool);
+        engine = StoreFixture.engineOn(pool);
+transactions = engine.transactions;
     }
 
     @AfterAll
@@ -143,7 +147,7 @@ class ConversionTest {
         assertThat(database.rows("SELECT batch_id, verdict, code, waiting_at FROM batch_verdicts WHERE warnings <> ''"))
                 .containsExactlyInAnyOrder("2 rejected not_confirmed null", "3 needs_confirmation null stripe");
         var warned = List.of(new WarnedLines(Set.of(LineWarning.REPEATS_LINE), 1, 400));
-        assertThat(new BatchReports(transactions, null).preview(3).totals())
+        assertThat(engine.batchReports.preview(3).totals())
                 .containsExactly(new Total("stripe", 2, new Money(900, "EUR"), null, 1.5, 1, warned, false));
     }
 
@@ -158,7 +162,7 @@ class ConversionTest {
     void repeated_rejection_claims_no_balance_because_none_was_stored() {
         var repeat = StoreFixture.request("too-large", "too-large", new Money(3000, "EUR"));
 
-        assertThat(StoreFixture.intake(transactions, StoreFixture::contract).accept(repeat))
+        assertThat(engine.refundIntake.accept(repeat))
                 .isInstanceOfSatisfying(IntakeResult.Rejected.class, rejected -> {
                     assertThat(rejected.code()).isEqualTo(RejectionCode.EXCEEDS_REFUNDABLE);
                     assertThat(rejected.refundableMinor()).isNull();

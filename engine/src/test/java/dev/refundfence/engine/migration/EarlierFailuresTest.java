@@ -56,7 +56,7 @@ class EarlierFailuresTest {
         store.callAndWrite(paid, NextAction.SEND, StoreFixture.succeeded(paid));
         store.refundIntake.accept(StoreFixture.request(inFull, 700));
 
-        new WorkList(store.transactions).markHandled(List.of(fail(store.payment())), "ann", "took a voucher");
+        store.engine.workList.markHandled(List.of(fail(store.payment())), "ann", "took a voucher");
         store.cancels.waiveIfUnpaid(store.rows.key(fail(store.payment())));
         store.asOwner("UPDATE refund_jobs SET batch_id = 1 WHERE id = " + fail(store.payment()));
         store.asOwner("UPDATE refund_jobs SET waits_for = NULL WHERE state = 'failed'");

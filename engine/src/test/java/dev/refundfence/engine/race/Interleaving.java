@@ -1,4 +1,6 @@
 package dev.refundfence.engine.race;
+import dev.refundfence.engine.types.Policy;
+import dev.refundfence.engine.Engine;
 
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.db.Transactions;
@@ -24,26 +26,26 @@ final class Interleaving {
     private static final Duration BETWEEN_LOOKS = Duration.ofMillis(3);
 
     private final StoreFixture store;
-    private final Function<Transactions, String> second;
+    private final Function<Engine, String> second;
     private int untilStop;
     private @Nullable CompletableFuture<String> secondAnswer;
 
     /** {@code stop}: how many of its locks and writes the first step makes before the second begins. */
-    Interleaving(StoreFixture store, int stop, Function<Transactions, String> second) {
+    Interleaving(StoreFixture store, int stop, Function<Engine, String> second) {
         this.store = store;
         this.untilStop = stop;
         this.second = second;
     }
 
     /** Both results, or none if the first step has ended before the stop. */
-    List<String> with(Function<Transactions, String> first) {
+    List<String> with(Function<Engine, String> first) {
         DataSource stopping = proxy(DataSource.class, (pool, method, arguments) -> {
             Object result = invoke(store.pool, method, arguments);
             return result instanceof Connection connection ? stopping(connection) : result;
         });
-        var transactions = new Transactions(stopping);
-        transactions.failOnDeadlock();
-        String answer = first.apply(transactions);
+        Engine engine = StoreFixture.engineOn(stopping);
+engine.transactions.failOnDeadlock();
+String answer = first.apply(engine);
         return secondAnswer == null ? List.of() : List.of(answer, secondAnswer.join());
     }
 
@@ -61,7 +63,7 @@ final class Interleaving {
     // A slow statement may be taken for a waiting one. The steps then meet elsewhere, which must be right as well.
     private void runSecond() {
         CompletableFuture<String> answer =
-                CompletableFuture.supplyAsync(() -> second.apply(store.transactions), Thread::startVirtualThread);
+                CompletableFuture.supplyAsync(() -> second.apply(store.engine), Thread::startVirtualThread);
         secondAnswer = answer;
         List<String> before = List.of();
         int sightings = 0;

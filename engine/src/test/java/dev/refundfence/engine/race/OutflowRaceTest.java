@@ -60,8 +60,8 @@ class OutflowRaceTest {
 
     private static End serial(Start start, Step first, Step second) {
         OutflowScene scene = new OutflowScene(store, start);
-        String answer = scene.take(first, store.transactions);
-        return new End(Map.of(first, answer, second, scene.take(second, store.transactions)), scene.facts());
+        String answer = scene.take(first, store.engine);
+        return new End(Map.of(first, answer, second, scene.take(second, store.engine)), scene.facts());
     }
 
     /** Checks the end of each meeting, and returns their number. */

@@ -1,4 +1,6 @@
 package dev.refundfence.engine.race;
+import dev.refundfence.engine.db.Tx;
+import dev.refundfence.engine.Engine;
 
 import static dev.refundfence.engine.StoreFixture.ACCOUNT;
 import static dev.refundfence.engine.StoreFixture.CONTRACT;
@@ -85,7 +87,7 @@ final class OutflowScene {
     OutflowScene(StoreFixture store, Start start) {
         this.store = store;
         if (start != Start.UNREGISTERED) {
-            take(Step.REGISTER, store.transactions);
+            take(Step.REGISTER, store.engine);
         }
         switch (start) {
             case UNREGISTERED -> {}
@@ -94,9 +96,9 @@ final class OutflowScene {
                 store.storeResponse(holder, NextAction.SEND, new ProviderOutcome.Succeeded("own-" + payment));
             }
             case LOOKING_UP -> {
-                take(Step.EXTERNAL_HINT, store.transactions);
+                take(Step.EXTERNAL_HINT, store.engine);
                 long id = store.transactions.read(this::outflows).getFirst().getId();
-                lookUp = lookups(store.transactions).claim(id, CONTRACT).orElseThrow();
+                lookUp = store.engineWith(settings -> settings.lease(Duration.ofHours(1))).outflowLookups.claim(id, CONTRACT).orElseThrow();
             }
             case RELEASE_PROPOSED -> {
                 send();
@@ -127,52 +129,44 @@ final class OutflowScene {
         ResolutionResult answer =
                 store.resolutions.propose(store.proposal(holder.jobId(), resolution, Proposal.Details.NONE), manner);
         proposal = ((ResolutionResult.AwaitingApproval) answer).id();
-        effect = new Reviews(store.transactions)
+        effect = store.engine.reviews
                 .proposals(List.of(proposal))
                 .getFirst()
                 .effect();
     }
 
     /** Takes the step and returns the code of its result. */
-    String take(Step step, Transactions over) {
+    String take(Step step, Engine over) {
         return switch (step) {
             case REGISTER ->
-                RaceStep.word(new PaymentIntake(over)
+                RaceStep.word(over.paymentIntake
                         .register(new Payment(
                                 SHOP,
                                 payment,
                                 new Payment.ProviderRef(LEDGER, ACCOUNT, payment),
                                 new Money(10_000, "EUR"))));
             case NEW_REFUND ->
-                RaceStep.word(StoreFixture.intake(over, StoreFixture::contract)
+                RaceStep.word(over.refundIntake
                         .accept(StoreFixture.request(payment, AMOUNT.minor())));
-            case WRITE -> RaceStep.word(new ClosingSteps(over, "worker-1", StoreFixture::contract).write(holder));
+            case WRITE -> RaceStep.word(new ClosingSteps(over.fencedWrites).write(holder));
             case OWN_HINT -> store(over, event(true, Status.SUCCEEDED), false);
             case OWN_FAILURE_PROOF -> store(over, event(true, Status.FAILED), true);
             case EXTERNAL_HINT -> store(over, event(false, Status.SUCCEEDED), false);
             case EXTERNAL_FAILURE_HINT -> store(over, event(false, Status.FAILED), false);
             case SHOWN -> {
-                lookups(over).storeFoundRefund(lookUp, event(false, Status.SUCCEEDED));
+                over.outflowLookups.storeFoundRefund(lookUp, event(false, Status.SUCCEEDED));
                 yield "written";
             }
             case NOT_FOUND -> {
-                lookups(over).storeUnsuccessfulLookup(lookUp, new ProviderOutcome.NotFound("by id"));
+                over.outflowLookups.storeUnsuccessfulLookup(lookUp, new ProviderOutcome.NotFound("by id"));
                 yield "written";
             }
             case APPROVE ->
-                RaceStep.word(new Resolutions(
-                                over,
-                                StoreFixture::contract,
-                                query -> PaymentRead.NOT_READ,
-                                StoreFixture.STAFF,
-                                new DailyLimits(Map.of()))
+                RaceStep.word(over.resolutions
                         .approve(proposal, effect, "bob", Resolutions.DecisionMode.SINGLE));
         };
     }
 
-    private static OutflowLookups lookups(Transactions over) {
-        return new OutflowLookups(over, Duration.ofHours(1));
-    }
 
     private ProviderEvent event(boolean own, Status status) {
         var refund = new ReportedRefund((own ? "own-" : "outside-") + payment, List.of(payment), AMOUNT, status);
@@ -184,8 +178,8 @@ final class OutflowScene {
                 refund);
     }
 
-    private static String store(Transactions over, ProviderEvent event, boolean proof) {
-        return RaceStep.word(new EvidenceInbox(over).store(Reports.webhooks(LEDGER, ACCOUNT, proof), event));
+    private static String store(Engine over, ProviderEvent event, boolean proof) {
+        return RaceStep.word(over.evidenceInbox.store(Reports.webhooks(LEDGER, ACCOUNT, proof), event));
     }
 
     /** The payment's rows, without ids and times, sorted. */
@@ -200,7 +194,7 @@ final class OutflowScene {
         return facts.stream().sorted().toList();
     }
 
-    private List<String> facts(DSLContext sql) {
+    private List<String> facts(Tx sql) {
         List<String> facts = new ArrayList<>();
         PaymentsRecord row = PaymentTables.find(sql, SHOP.value(), payment);
         facts.add("reserved " + row.getReservedMinor());
@@ -221,7 +215,7 @@ final class OutflowScene {
         return facts;
     }
 
-    private List<OutflowsRecord> outflows(DSLContext sql) {
+    private List<OutflowsRecord> outflows(Tx sql) {
         return sql.fetch(OUTFLOWS, OUTFLOWS.CALLER.eq(SHOP.value()), OUTFLOWS.PAYMENT_ID.eq(payment));
     }
 }

@@ -1,4 +1,6 @@
 package dev.refundfence.engine.recovery;
+import dev.refundfence.engine.types.Policy;
+import dev.refundfence.engine.Engine;
 
 import static dev.refundfence.engine.recovery.RecoveryFixture.ANN;
 import static dev.refundfence.engine.types.RecoveryCause.COMMIT_MISSING;
@@ -37,7 +39,7 @@ class DataLossDetectorTest {
     @AutoClose
     private final StoreFixture store = StoreFixture.shared();
 
-    private final Recovery recovery = store.recovery();
+    private final Recovery recovery = store.engine.recovery;
     private final DataLossDetector detector = recovery.detector();
 
     @BeforeEach
@@ -200,7 +202,7 @@ class DataLossDetectorTest {
     }
 
     private static DataLossDetector anotherInstance(DataSource database) {
-        return new DataLossDetector(new Transactions(database));
+        return StoreFixture.engineOn(database).dataLossDetector;
     }
 
     /** The same server, which answers the two queries about its replication group as a member would. A long run tests a real group. */

@@ -81,7 +81,7 @@ class DataLossReviewTest {
         fixture.work(held);
         assertThat(fixture.payouts(held)).isZero();
 
-        var approver = new Approver(store.transactions);
+        var approver = new Approver(store.engine);
         assertThat(approver.approve(approver.look(request.key()), "bob")).isEqualTo("applied");
         assertPaidOnce(held);
     }
@@ -117,7 +117,7 @@ class DataLossReviewTest {
         assertThat(store.rows.job(job).getReviewReason()).isEqualTo(INSUFFICIENT_BALANCE);
 
         fixture.controls.reportTopUp(LEDGER, ANN);
-        assertThat(new LowBalances(store.transactions).releaseToppedUp(10)).containsExactly(job);
+        assertThat(store.engine.lowBalances.releaseToppedUp(10)).containsExactly(job);
 
         assertUnsentInReview(job);
         assertThat(store.cancels.cancel(store.rows.key(job))).isInstanceOf(CancellationResult.Cancelled.class);

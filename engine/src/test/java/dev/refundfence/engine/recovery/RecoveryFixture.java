@@ -15,9 +15,9 @@ final class RecoveryFixture implements AutoCloseable {
     static final AuditInfo ANN = new AuditInfo("ann", "ticket 7");
 
     final StoreFixture store = StoreFixture.shared();
-    final Recovery recovery = store.recovery();
+    final Recovery recovery = store.engine.recovery;
     final ReviewFixture desk = new ReviewFixture(store);
-    final ProviderControls controls = new ProviderControls(store.transactions);
+    final ProviderControls controls = store.engine.providerControls;
     final ScriptedGateway provider = new ScriptedGateway();
     private final Worker worker = new Worker(store.pool, provider);
 

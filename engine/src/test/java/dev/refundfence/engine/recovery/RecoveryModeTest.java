@@ -90,7 +90,7 @@ class RecoveryModeTest {
 
         recovery.start(ANN);
 
-        assertThat(StoreFixture.admissions(store.transactions, new PermitBalances())
+        assertThat(StoreFixture.started(store.engine).admissions
                         .admitDueWork())
                 .map(work -> ((Admissions.AdmittedRefund) work).jobId())
                 .containsExactly(unanswered);

@@ -66,8 +66,7 @@ class RepeatedRequestTest {
     @Test
     void paid_refund_lost_from_database_is_restored_without_new_approval() {
         Reports.deliver(store, PROVIDER_KEY, fixture.provider.payLostSend(KEY, payment, 10_000), false);
-        RefundIntake intake = StoreFixture.intake(
-                store.transactions, StoreFixture::contract, new DailyLimits(Map.of()), Map.of("EUR", 100L));
+        RefundIntake intake = store.engine(StoreFixture.POLICY.withApprovalAbove(Map.of("EUR", 100L))).refundIntake;
 
         assertBooked(intake.accept(StoreFixture.request("RMA-5", payment, new Money(10_000, "EUR"))), 10_000);
     }

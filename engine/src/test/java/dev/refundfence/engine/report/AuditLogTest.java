@@ -47,7 +47,7 @@ class AuditLogTest {
     @BeforeAll
     static void act() {
         store = StoreFixture.shared();
-        log = new AuditLog(store.transactions);
+        log = store.engine.auditLog;
         ExpectedVersion review = store.inReview();
         approvedKey = store.rows.key(review.jobId()).operationKey().value();
         resolve(review.jobId());
@@ -56,11 +56,11 @@ class AuditLogTest {
         changeControls();
         dismissOrphans();
         redriveTwice(review.jobId());
-        new WorkList(store.transactions)
+        store.engine.workList
                 .markHandled(List.of(store.returned(store.closedAsSucceeded().jobId())), "cy", "told her");
-        new OperatorActions(store.transactions)
+        store.engine.operatorActions
                 .record(new OperatorActions.Action("bob", OperatorActions.Kind.LOG_IN, null, null, null));
-        Recovery recovery = store.recovery();
+        Recovery recovery = store.engine.recovery;
         recovery.start(new AuditInfo("bob", "planned move"));
         recovery.endWithNothingLost(new AuditInfo("bob", "moved"));
         store.asOwner("UPDATE operator_actions SET at = (SELECT MIN(at) FROM dismissed_orphans)"
@@ -84,7 +84,7 @@ class AuditLogTest {
     }
 
     private static void decideRequests() {
-        Approver approvals = new Approver(store.transactions);
+        Approver approvals = new Approver(store.engine);
         ValidRefundRequest owed = StoreFixture.request(store.payment(), 900);
         ValidRefundRequest mistaken = StoreFixture.request(store.payment(), 800);
         store.refundIntake.accept(owed, new Requester.Operator("ann"));
@@ -94,7 +94,7 @@ class AuditLogTest {
     }
 
     private static void importTwice() {
-        SettlementFiles files = new SettlementFiles(store.transactions);
+        SettlementFiles files = store.engine.settlementFiles;
         var content = new SettlementFile.Content(
                 "ledger", "default", "0".repeat(64), "ledger", "may.csv", 0, null, null, "it is empty", null);
         files.beginUpload(content, "cy");
@@ -102,7 +102,7 @@ class AuditLogTest {
     }
 
     private static void changeControls() {
-        ProviderControls controls = new ProviderControls(store.transactions);
+        ProviderControls controls = store.engine.providerControls;
         controls.pauseAutomatically("by itself", "stripe");
         controls.change("ledger", Change.PAUSE, new AuditInfo("ann", "incident"));
         controls.change("ledger", new Change(null, 2.5, null), new AuditInfo("bob", "slower"));
@@ -114,11 +114,11 @@ class AuditLogTest {
                 "INSERT INTO provider_observations (id, provider, provider_account, dedup_key, kind,"
                         + " provider_refund_id, outcome, is_proof, payload, received_at) SELECT n, 'ledger', 'default', n, 'event',"
                         + " CONCAT('re_', n), 'unknown', FALSE, '', UTC_TIMESTAMP() FROM (SELECT 9000001 AS n UNION SELECT 9000002) two");
-        new Reviews(store.transactions).dismissOrphans(List.of(9_000_001L, 9_000_002L), "cy", "by hand");
+        store.engine.reviews.dismissOrphans(List.of(9_000_001L, 9_000_002L), "cy", "by hand");
     }
 
     private static void redriveTwice(long jobId) {
-        UndeliveredEvents events = new UndeliveredEvents(store.transactions);
+        UndeliveredEvents events = store.engine.undeliveredEvents;
         for (String operator : List.of("ann", "cy")) {
             store.rows.execute("UPDATE outbox_events SET event_id = 'e1', next_try_at = NULL, dead_at = UTC_TIMESTAMP()"
                     + " WHERE type = 'refund.succeeded' AND job_id = " + jobId);

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 class OutcomeFeedTest {
     private static StoreFixture store;
 
-    private final OutcomeFeed feed = new OutcomeFeed(store.transactions);
+    private final OutcomeFeed feed = store.engine.outcomeFeed;
 
     @BeforeAll
     static void open() {
@@ -160,7 +160,7 @@ class OutcomeFeedTest {
     }
 
     private static long epoch() {
-        Instant lossAt = store.recovery().status().lastDataLossAt();
+        Instant lossAt = store.engine.recovery.status().lastDataLossAt();
         return lossAt == null ? 0 : lossAt.toEpochMilli();
     }
 

@@ -20,7 +20,7 @@ class PaymentQueriesTest {
         store.disputes.reportLoss(StoreFixture.SHOP, payment, "cb-1", 700L, false);
         store.disputes.reportLoss(StoreFixture.SHOP, payment, "cb-2", 50L, false);
         new ReviewFixture(store).dispute(payment, Dispute.Status.OPEN);
-        PaymentQueries queries = new PaymentQueries(store.transactions);
+        PaymentQueries queries = store.engine.paymentQueries;
 
         PaymentQueries.Details details = queries.details("shop", payment);
 

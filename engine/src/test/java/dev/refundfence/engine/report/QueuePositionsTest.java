@@ -1,4 +1,6 @@
 package dev.refundfence.engine.report;
+import dev.refundfence.engine.types.Policy;
+import dev.refundfence.engine.Engine;
 
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -51,7 +53,7 @@ class QueuePositionsTest {
     void estimates_send_time_from_position_and_rate_limit() {
         store.queueCopiesOf(store.accepted(), 8);
         long tenth = store.accepted();
-        var controls = new ProviderControls(store.transactions);
+        var controls = store.engine.providerControls;
         var by = new ProviderControl.AuditInfo("ann", "a test");
         controls.change(StoreFixture.LEDGER, new ProviderControl.Change(null, 0.01, null), by);
         long seconds = 1_000L * StoreFixture.CONTRACT.requestsPerSend();
@@ -75,10 +77,10 @@ class QueuePositionsTest {
                 new OperationKey(store.rows.key(front).operationKey().value() + "-31999"));
 
         try (HikariDataSource one = Databases.pool(store.login(), "one", 1)) {
-            Rows counters = new Rows(new Transactions(one));
+            Rows counters = new Rows(Engine.transactions(one, Policy.DEFAULT));
             long before = counters.rowsRead();
 
-            QueuePosition place = place(new Transactions(one), last);
+            QueuePosition place = place(StoreFixture.engineOn(one), last);
 
             assertThat(place).isEqualTo(new QueuePosition(QueuePositions.MAX_POSITION, null));
             assertThat(counters.rowsRead() - before).isLessThan(3 * QueuePositions.MAX_POSITION);
@@ -90,11 +92,11 @@ class QueuePositionsTest {
     }
 
     private QueuePosition place(long refund) {
-        return place(store.transactions, store.rows.key(refund));
+        return place(store.engine, store.rows.key(refund));
     }
 
-    private static QueuePosition place(Transactions transactions, RefundKey key) {
-        return new QueuePositions(transactions, StoreFixture::contract)
-                .find(new RefundQueries(transactions).find(key).refund());
+    private static QueuePosition place(Engine engine, RefundKey key) {
+        return engine.queuePositions
+                .find(engine.refundQueries.find(key).refund());
     }
 }

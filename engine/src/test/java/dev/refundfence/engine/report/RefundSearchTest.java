@@ -40,7 +40,7 @@ class RefundSearchTest {
     @BeforeAll
     static void fill() {
         store = StoreFixture.shared();
-        search = new RefundSearch(store.transactions, List.of("email", "channel"));
+        search = store.engineWith(settings -> settings.searchableMetadata(List.of("email", "channel"))).refundSearch;
         store.rows.execute("""
                 INSERT INTO refund_jobs (id, caller, operation_key, request_hash, payment_id, provider, provider_account,
                     provider_key, amount_minor, currency, state, next_action, provider_refund_id, created_at,
@@ -204,7 +204,7 @@ class RefundSearchTest {
 
     @Test
     void finds_a_refund_of_a_given_payment_by_amount() {
-        RefundQueries queries = new RefundQueries(store.transactions);
+        RefundQueries queries = store.engine.refundQueries;
 
         assertThat(queries.refundsPaidOrStillPayable(new Caller("shop"), "pay-3", 200_003L, 1))
                 .extracting(RefundDetails.Refund::operationKey)

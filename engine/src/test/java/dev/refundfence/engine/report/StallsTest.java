@@ -1,4 +1,7 @@
 package dev.refundfence.engine.report;
+import dev.refundfence.engine.calls.ScriptedGateway;
+import dev.refundfence.engine.types.Policy;
+import dev.refundfence.engine.Engine;
 
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -28,9 +31,8 @@ class StallsTest {
     private static final String LONG_AGO = "UTC_TIMESTAMP(6) - INTERVAL 121 SECOND";
 
     private final StoreFixture store = StoreFixture.shared();
-    private StallCause obstacle;
-    private String account = StoreFixture.ACCOUNT;
-    private final Stalls stalls = new Stalls(store.transactions, provider -> account, () -> obstacle);
+    private boolean isTemporalReachable = true;
+private Stalls stalls = stallsFor(StoreFixture.ACCOUNT);
 
     @AfterEach
     void close() {
@@ -78,16 +80,16 @@ class StallsTest {
                 + " WHERE id = " + refund);
         assertThat(causes()).containsExactly(StallCause.WORKFLOWS_NOT_RUNNING);
 
-        account = "another";
+        stalls = stallsFor("another");
         assertThat(causes()).containsExactly(StallCause.NOT_CONFIGURED);
 
         store.rows.pauseSends("maintenance");
         assertThat(causes()).containsExactly(StallCause.PAUSED);
 
-        store.recovery().start(new AuditInfo("ann", "restored a backup"));
+        store.engine.recovery.start(new AuditInfo("ann", "restored a backup"));
         assertThat(causes()).containsExactly(StallCause.RECOVERY_MODE);
 
-        obstacle = StallCause.TEMPORAL_UNREACHABLE;
+        isTemporalReachable = false;
         assertThat(causes()).containsExactly(StallCause.TEMPORAL_UNREACHABLE);
     }
 
@@ -181,10 +183,10 @@ class StallsTest {
         tryOnce(store.accepted(), NextAction.SEND, new ProviderOutcome.NotSent("connection refused"));
 
         try (HikariDataSource one = Databases.pool(store.login(), "one", 1)) {
-            Rows counters = new Rows(new Transactions(one));
+            Rows counters = new Rows(Engine.transactions(one, Policy.DEFAULT));
             long before = counters.rowsRead();
 
-            assertThat(new Stalls(new Transactions(one), StoreFixture::account, () -> null)
+            assertThat(StoreFixture.started(StoreFixture.engineOn(one)).stalls
                             .check()
                             .stalls())
                     .extracting(Stall::cause)
@@ -213,4 +215,9 @@ class StallsTest {
         store.rows.makeDue(refund);
         store.callAndWrite(store.claimed(refund), kind, outcome);
     }
+
+private Stalls stallsFor(String account) {
+var ledger = new ScriptedGateway(StoreFixture.CONTRACT, account);
+return StoreFixture.started(store.engine(ledger, settings -> settings.isTemporalReachable(() -> isTemporalReachable))).stalls;
+}
 }

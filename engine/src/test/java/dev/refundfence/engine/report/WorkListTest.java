@@ -31,7 +31,7 @@ class WorkListTest {
     private final StoreFixture store = StoreFixture.shared();
 
     private final ReviewFixture desk = new ReviewFixture(store);
-    private final WorkList work = new WorkList(store.transactions);
+    private final WorkList work = store.engine.workList;
 
     @Test
     void refunds_that_need_an_operator_are_grouped_by_cause() {
@@ -50,7 +50,7 @@ class WorkListTest {
         assertThat(work.totals())
                 .hasSize(3)
                 .allSatisfy(total -> assertThat(total.minor()).isEqualByComparingTo("1500"));
-        assertThat(new BacklogCounts(store.transactions).callsByHour())
+        assertThat(store.engine.backlogCounts.callsByHour())
                 .filteredOn(calls -> calls.hoursAgo() == 0)
                 .singleElement()
                 .satisfies(calls -> assertThat(calls.all()).isPositive());
@@ -64,7 +64,7 @@ class WorkListTest {
                     + " WHERE job_id = " + store.newStartedSend().jobId());
         }
 
-        assertThat(new BacklogCounts(store.transactions).callsByHour())
+        assertThat(store.engine.backlogCounts.callsByHour())
                 .containsExactlyInAnyOrder(
                         new BacklogCounts.HourlyCalls("ledger", 0, 3, 3, 1, 3, 1, 1),
                         new BacklogCounts.HourlyCalls("ledger", 5, 1, 0, 1, 1, 0, 1));
@@ -78,7 +78,7 @@ class WorkListTest {
         assertThat(work.markHandled(ids, "ann", "wrote to her")).isOne();
         assertThat(work.markHandled(ids, "bob", "me too")).isZero();
         assertThat(work.totals()).isEmpty();
-        assertThat(new AuditLog(store.transactions)
+        assertThat(store.engine.auditLog
                         .page(new AuditLog.Filter(null, "handle_return", null, null, null), null, 10))
                 .extracting(AuditLog.Entry::operator)
                 .containsExactly("ann");
@@ -130,7 +130,7 @@ class WorkListTest {
     private List<OpenReview> begunBy(String operator, List<OpenReview> items) {
         return items.stream()
                 .filter(item -> item.awaitingApproval() != null)
-                .filter(item -> new Reviews(store.transactions)
+                .filter(item -> store.engine.reviews
                         .proposals(List.of(item.awaitingApproval()))
                         .getFirst()
                         .proposedBy()

@@ -30,14 +30,13 @@ class ApprovalDecisionsTest {
     private final StoreFixture store = StoreFixture.shared();
 
     private final ReviewFixture desk = new ReviewFixture(store);
-    private final Approver approvals = new Approver(store.transactions);
+    private final Approver approvals = new Approver(store.engine);
     private final String payment = store.payment();
     private final RefundKey key = asked();
     private final ReviewState shown = approvals.look(key);
 
     private Approver withStaff(Map<String, Set<OperatorPermissions.Role>> roles) {
-        return new Approver(
-                store.transactions, new DailyLimits(Map.of()), StoreFixture.staff(roles, StoreFixture.ALONE));
+        return new Approver(store.engineWith(settings -> settings.operatorRoles(StoreFixture.staff(roles))));
     }
 
     private RefundKey asked() {

@@ -1,4 +1,5 @@
 package dev.refundfence.engine.review;
+import dev.refundfence.engine.Engine;
 
 import static dev.refundfence.engine.schema.Tables.OPERATOR_ACTIONS;
 import static dev.refundfence.engine.schema.Tables.OUTBOX_EVENTS;
@@ -54,9 +55,8 @@ class ApprovalsTest {
     @AutoClose
     private final StoreFixture store = StoreFixture.shared();
 
-    private final RefundIntake intake = StoreFixture.intake(
-            store.transactions, StoreFixture::contract, new DailyLimits(Map.of()), Map.of("EUR", 1_000L));
-    private final Approver approvals = new Approver(store.transactions);
+    private final RefundIntake intake = store.engine(StoreFixture.POLICY.withApprovalAbove(Map.of("EUR", 1_000L))).refundIntake;
+    private final Approver approvals = new Approver(store.engine);
     private final long job = accepted(new Money(1_500, "EUR"), "ann");
     private final RefundKey key = store.rows.key(job);
     private final ReviewState shown = approvals.look(key);
@@ -86,7 +86,7 @@ class ApprovalsTest {
             racing.join();
         }
 
-        assertThat(new WorkList(store.transactions).awaitingDecision(Reviews.HELD_APPROVAL, null, null, 10))
+        assertThat(store.engine.workList.awaitingDecision(Reviews.HELD_APPROVAL, null, null, 10))
                 .filteredOn(waiting -> waiting.paymentId().equals(payment))
                 .extracting(waiting -> waiting.operationKey())
                 .containsExactly(second.key().operationKey().value());
@@ -108,7 +108,7 @@ class ApprovalsTest {
     @Test
     void rejecting_a_refund_frees_its_amount_for_a_new_request() {
         RefundIntake limited =
-                StoreFixture.intake(store.transactions, StoreFixture::contract, dailyLimit(10_000), Map.of());
+                withDailyLimit(10_000).refundIntake;
         String payment = store.payment();
         ValidRefundRequest whole = StoreFixture.request(payment, 10_000);
         ValidRefundRequest ofCaller = StoreFixture.request(payment, 10_000);
@@ -134,16 +134,16 @@ class ApprovalsTest {
 
     @Test
     void refund_requested_by_an_operator_counts_toward_the_daily_limit_once_approved() {
-        assertThat(new Approver(store.transactions, dailyLimit(1_499), StoreFixture.STAFF).approve(shown, "bob"))
+        assertThat(new Approver(withDailyLimit(1_499)).approve(shown, "bob"))
                 .isEqualTo("DAILY_LIMIT_EXCEEDED");
         assertThat(store.claim(job).result()).isEqualTo(Status.HELD);
 
-        Approver limited = new Approver(store.transactions, dailyLimit(2_000), StoreFixture.STAFF);
+        Approver limited = new Approver(withDailyLimit(2_000));
         assertThat(limited.approve(shown, "bob")).isEqualTo("applied");
         assertThat(limited.approve(shown, "bob")).isEqualTo("repeated");
 
         RefundIntake ofCaller =
-                StoreFixture.intake(store.transactions, StoreFixture::contract, dailyLimit(2_000), Map.of());
+                withDailyLimit(2_000).refundIntake;
         assertThat(Stream.of(501, 500)
                         .map(minor -> brief(ofCaller.accept(StoreFixture.request(store.payment(), minor)))))
                 .containsExactly("daily_limit_exceeded", "Accepted");
@@ -153,21 +153,21 @@ class ApprovalsTest {
     void refund_requested_by_a_caller_can_be_approved_even_if_the_daily_limit_is_reached() {
         RefundKey large = store.rows.key(accepted(new Money(1_500, "EUR"), null));
 
-        assertThat(new Approver(store.transactions, dailyLimit(1), StoreFixture.STAFF)
+        assertThat(new Approver(withDailyLimit(1))
                         .approve(approvals.look(large), "bob"))
                 .isEqualTo("applied");
     }
 
-    private static DailyLimits dailyLimit(long minor) {
-        return new DailyLimits(Map.of("shop", Map.of("EUR", minor)));
+    private Engine withDailyLimit(long minor) {
+return store.engine(StoreFixture.POLICY.withDailyLimits(Map.of("shop", Map.of("EUR", minor))));
     }
 
     @Test
     void refund_awaiting_approval_is_listed_for_operators() {
-        assertThat(new WorkList(store.transactions).awaitingDecision(Reviews.HELD_APPROVAL, null, null, 10))
+        assertThat(store.engine.workList.awaitingDecision(Reviews.HELD_APPROVAL, null, null, 10))
                 .extracting(Reviews.OpenReview::id)
                 .containsExactly(job);
-        assertThat(new BacklogCounts(store.transactions).read().held()).containsEntry("approval", 1L);
+        assertThat(store.engine.backlogCounts.read().held()).containsEntry("approval", 1L);
         assertThat(store.rows.dueLane(job)).isEqualTo(Lane.NO_CALL);
         store.claim(job);
         assertThat(store.rows.job(job).getDueAt()).isNull();
@@ -250,7 +250,7 @@ class ApprovalsTest {
     void approval_request_shows_refunds_made_outside_this_service() {
         new ReviewFixture(store).outside(store.rows.job(job).getPaymentId(), 700, true);
 
-        assertThat(new WorkList(store.transactions).awaitingDecision("held_approval", null, null, 10))
+        assertThat(store.engine.workList.awaitingDecision("held_approval", null, null, 10))
                 .extracting(Reviews.OpenReview::awaitingApproval)
                 .containsExactly(shown.proposal());
         assertThat(store.resolutions.reviewState(new Subject.OfRefund(key)))
@@ -332,7 +332,7 @@ class ApprovalsTest {
     @Test
     void refund_preview_predicts_result_of_real_request_and_stores_nothing() {
         RefundIntake limited =
-                StoreFixture.intake(store.transactions, StoreFixture::contract, dailyLimit(12_000), Map.of());
+                withDailyLimit(12_000).refundIntake;
         String first = store.payment();
         String second = store.payment();
         String disputed = store.payment();

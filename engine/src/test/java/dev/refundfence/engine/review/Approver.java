@@ -1,4 +1,5 @@
 package dev.refundfence.engine.review;
+import dev.refundfence.engine.Engine;
 
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.StoreFixture;
@@ -15,14 +16,9 @@ public final class Approver {
 
     private final Resolutions resolutions;
 
-    public Approver(Transactions transactions) {
-        this(transactions, new DailyLimits(Map.of()), StoreFixture.STAFF);
-    }
-
-    public Approver(Transactions transactions, DailyLimits limits, OperatorPermissions staff) {
-        resolutions =
-                new Resolutions(transactions, StoreFixture::contract, query -> PaymentRead.NOT_READ, staff, limits);
-    }
+    public Approver(Engine engine) {
+resolutions = engine.resolutions;
+}
 
     /** What an approver is shown now. */
     public ReviewState look(RefundKey key) {

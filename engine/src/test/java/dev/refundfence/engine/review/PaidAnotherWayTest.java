@@ -71,7 +71,7 @@ public class PaidAnotherWayTest {
 
         store.storeWebhook(job, new Succeeded("pr-late"), true);
         assertThat(desk.reasons()).containsExactly("paid_twice");
-        assertThat(new BacklogCounts(store.transactions).read().reviews()).containsEntry("paid_twice", 1L);
+        assertThat(store.engine.backlogCounts.read().reviews()).containsEntry("paid_twice", 1L);
     }
 
     @Test

@@ -1,4 +1,5 @@
 package dev.refundfence.engine.review;
+import dev.refundfence.engine.calls.Providers;
 
 import static dev.refundfence.engine.review.ReviewFixture.obstacle;
 import static dev.refundfence.engine.schema.Tables.REVIEW_RESOLUTIONS;
@@ -65,12 +66,7 @@ class ProposalsTest {
     private final Subject subject = new Subject.OfRefund(store.rows.key(job));
 
     private Resolutions withStaff(Map<String, Set<OperatorPermissions.Role>> roles) {
-        return new Resolutions(
-                store.transactions,
-                StoreFixture::contract,
-                query -> PaymentRead.NOT_READ,
-                StoreFixture.staff(roles, StoreFixture.ALONE),
-                new DailyLimits(Map.of()));
+        return store.engineWith(settings -> settings.operatorRoles(StoreFixture.staff(roles))).resolutions;
     }
 
     @Test
@@ -168,12 +164,7 @@ class ProposalsTest {
 
     private Resolutions withoutLookup() {
         ProviderContract blind = StoreFixture.CONTRACT.with(ProviderContract.LookupPromise.NONE);
-        return new Resolutions(
-                store.transactions,
-                any -> blind,
-                query -> PaymentRead.NOT_READ,
-                StoreFixture.STAFF,
-                new DailyLimits(Map.of()));
+        return store.engine(blind).resolutions;
     }
 
     @Test
@@ -322,12 +313,7 @@ class ProposalsTest {
 
     @Test
     void operators_cannot_resolve_refund_whose_provider_is_not_configured() {
-        Resolutions elsewhere = new Resolutions(
-                store.transactions,
-                provider -> null,
-                query -> PaymentRead.NOT_READ,
-                StoreFixture.STAFF,
-                new DailyLimits(Map.of()));
+        Resolutions elsewhere = store.engine(new Providers(Map.of()), settings -> settings).resolutions;
 
         assertThat(elsewhere.reviewState(subject).choices()).isEmpty();
         assertThat(obstacle(elsewhere.propose(desk.proposal(job, LOOK_UP_AGAIN), DecisionMode.SINGLE)))

@@ -72,7 +72,7 @@ class ResolutionsTest {
 
         assertThat(store.rows.lastEvent(job))
                 .containsIgnoringWhitespaces("\"amount_minor\": 1500", "\"moved_minor\": 1000");
-        assertThat(new RefundQueries(store.transactions)
+        assertThat(store.engine.refundQueries
                         .find(store.rows.key(job))
                         .refund()
                         .movedMinor())

@@ -84,7 +84,7 @@ public record ReviewFixture(StoreFixture store) {
                 send -> new Mismatch("amount"),
                 new Response(status.word(), refund.amount(), "{}"),
                 refund);
-        new EvidenceInbox(store.transactions)
+        store.engine.evidenceInbox
                 .store(Reports.webhooks(StoreFixture.LEDGER, StoreFixture.ACCOUNT, true), event);
         store.callAndWrite(store.claimed(job), NextAction.RECONCILE, new Mismatch("amount"));
         return job;
@@ -124,7 +124,7 @@ public record ReviewFixture(StoreFixture store) {
         var at = new Payment.ProviderRef(StoreFixture.LEDGER, StoreFixture.ACCOUNT, "debit-" + payment);
         var dispute =
                 new Dispute("dp-" + payment, List.of(at.providerPaymentId()), status, new Money(1_500, "EUR"), null);
-        new EvidenceInbox(store.transactions).store(Reports.webhooks(at.provider(), at.account(), false), dispute);
+        store.engine.evidenceInbox.store(Reports.webhooks(at.provider(), at.account(), false), dispute);
     }
 
     private void report(String key, String payment, String id, long minor, boolean proof, Instant madeAt) {
@@ -137,7 +137,7 @@ public record ReviewFixture(StoreFixture store) {
                 send -> refund.outcome(),
                 new Response("succeeded", amount, "{}"),
                 refund);
-        new EvidenceInbox(store.transactions)
+        store.engine.evidenceInbox
                 .store(Reports.webhooks(StoreFixture.LEDGER, StoreFixture.ACCOUNT, proof), event);
     }
 
@@ -191,7 +191,7 @@ public record ReviewFixture(StoreFixture store) {
     }
 
     public List<OpenReview> listed() {
-        return new WorkList(store.transactions).awaitingDecision(null, null, null, Reviews.MAX_PAGE_SIZE);
+        return store.engine.workList.awaitingDecision(null, null, null, Reviews.MAX_PAGE_SIZE);
     }
 
     /** The reasons of all that is listed, after a check that our records add up. */

@@ -45,9 +45,9 @@ class ReviewsTest {
     private final StoreFixture store = StoreFixture.shared();
 
     private final ReviewFixture desk = new ReviewFixture(store);
-    private final Reviews reviews = new Reviews(store.transactions);
-    private final WorkList work = new WorkList(store.transactions);
-    private final RefundQueries refunds = new RefundQueries(store.transactions);
+    private final Reviews reviews = store.engine.reviews;
+    private final WorkList work = store.engine.workList;
+    private final RefundQueries refunds = store.engine.refundQueries;
 
     @Test
     void review_queue_shows_why_and_how_long_refund_has_waited() {
@@ -235,7 +235,7 @@ class ReviewsTest {
                 new ProviderEvent.RefundRef("not-ours", null),
                 send -> new Succeeded("never asked"),
                 new Response("OK", null, words));
-        InboxResult.Unmatched told = (InboxResult.Unmatched) new EvidenceInbox(store.transactions)
+        InboxResult.Unmatched told = (InboxResult.Unmatched) store.engine.evidenceInbox
                 .store(Reports.webhooks(StoreFixture.LEDGER, StoreFixture.ACCOUNT, false), event);
         assertThat(reviews.orphans(told.observationId() - 1, 10).items())
                 .singleElement()

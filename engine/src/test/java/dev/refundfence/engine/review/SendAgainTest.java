@@ -36,19 +36,14 @@ class SendAgainTest {
     private final StoreFixture store = StoreFixture.shared();
 
     private final FencedCalls calls =
-            new FencedCalls(store.transactions, provider -> CONTRACT, StoreFixture::account, StoreFixture.BEGIN_WITHIN);
+            store.engine(CONTRACT).fencedCalls;
 
     private ResolutionResult sendAgain(ExpectedVersion review, ProviderContract contract) {
         return decide(review, SEND_AGAIN, contract);
     }
 
     private ResolutionResult decide(ExpectedVersion review, Resolution resolution, ProviderContract contract) {
-        var resolutions = new Resolutions(
-                store.transactions,
-                provider -> contract,
-                query -> PaymentRead.NOT_READ,
-                StoreFixture.STAFF,
-                new DailyLimits(Map.of()));
+        var resolutions = store.engine(contract).resolutions;
         ResolutionResult answer =
                 resolutions.propose(store.proposal(review.jobId(), resolution, Details.NONE), DecisionMode.SINGLE);
         return answer instanceof AwaitingApproval(long id)

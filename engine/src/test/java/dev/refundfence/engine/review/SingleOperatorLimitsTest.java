@@ -1,4 +1,7 @@
 package dev.refundfence.engine.review;
+import dev.refundfence.engine.calls.ScriptedGateway;
+import dev.refundfence.engine.types.Policy;
+import dev.refundfence.engine.Engine;
 
 import static dev.refundfence.engine.schema.Tables.OPERATOR_ACTIONS;
 import static dev.refundfence.engine.types.Resolution.ACCEPT_DIFFERENCE;
@@ -58,9 +61,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("mariadb")
 class SingleOperatorLimitsTest {
 
-    private static final SingleOperatorLimits LIMITS =
-            new SingleOperatorLimits(Map.of("EUR", 5_000L, "USD", 1_000L), Map.of("EUR", 12_000L, "USD", 1_000L));
-    private static final DailyLimits NO_DAILY_LIMITS = new DailyLimits(Map.of());
+    private static final Policy LIMITS = Policy.DEFAULT.withAloneLimits(Map.of("EUR", 5_000L, "USD", 1_000L), Map.of("EUR", 12_000L, "USD", 1_000L));
+    
     private static final String ALONE = "alone";
     private static final String WAITS = "waits";
 
@@ -68,13 +70,9 @@ class SingleOperatorLimitsTest {
     private final StoreFixture store = StoreFixture.shared();
 
     private final ReviewFixture desk = new ReviewFixture(store);
-    private final RefundIntake intake = intake(store.transactions, NO_DAILY_LIMITS);
-    private final Resolutions resolutions = new Resolutions(
-            store.transactions,
-            StoreFixture::contract,
-            query -> PaymentRead.NOT_READ,
-            StoreFixture.staff(Map.of("ann", Set.of(OperatorPermissions.Role.REVIEWER)), LIMITS),
-            NO_DAILY_LIMITS);
+    private final Engine engine = engine(new ScriptedGateway());
+private final RefundIntake intake = engine.refundIntake;
+private final Resolutions resolutions = engine.resolutions;
     private final String payment = store.payment();
 
     @BeforeEach
@@ -85,10 +83,10 @@ class SingleOperatorLimitsTest {
                         sql -> sql.fetchValue(DSL.field("UTC_TIME() < '23:59:40'", Boolean.class))));
     }
 
-    private static RefundIntake intake(Transactions transactions, DailyLimits limits) {
-        return new RefundIntake(
-                transactions, StoreFixture::contract, limits, Map.of(), LIMITS, new WorkflowStart.Queued());
-    }
+private Engine engine(ScriptedGateway ledger) {
+var staff = StoreFixture.staff(Map.of("ann", Set.of(OperatorPermissions.Role.REVIEWER)));
+return store.engine(ledger, settings -> settings.policy(LIMITS).operatorRoles(staff));
+}
 
     @Test
     void operator_can_refund_a_small_amount_without_approval() {
@@ -191,16 +189,11 @@ class SingleOperatorLimitsTest {
     void manual_payout_needs_approval_if_the_provider_shows_too_little_left_to_refund(
             long capturedMinor, String expected) {
         List<Long> balancesDuringRead = new ArrayList<>();
-        var reading = new Resolutions(
-                store.transactions,
-                any -> StoreFixture.CONTRACT.with(new ProviderContract.Capabilities(false, true, Map.of(), true)),
-                query -> {
-                    balancesDuringRead.add(desk.refundable(payment));
+        var ledger = new ScriptedGateway(StoreFixture.CONTRACT.with(new ProviderContract.Capabilities(false, true, Map.of(), true))).onPaymentRead(query -> {balancesDuringRead.add(desk.refundable(payment));
                     return new PaymentRead.Described(
                             new Money(capturedMinor, "EUR"), null, false, PaymentRead.RefundCoverage.EXPLAINED);
-                },
-                StoreFixture.staff(Map.of("ann", Set.of(OperatorPermissions.Role.REVIEWER)), LIMITS),
-                NO_DAILY_LIMITS);
+                });
+Resolutions reading = engine(ledger).resolutions;
 
         assertThat(outcome(reading.propose(transfer(payment, 4_000), DecisionMode.SINGLE)))
                 .isEqualTo(expected);
@@ -232,7 +225,7 @@ class SingleOperatorLimitsTest {
         refund(store.payment(), 5_000);
         ValidRefundRequest here = seen(payment, 4_000);
         ValidRefundRequest there = seen(store.payment(), 4_000);
-        RefundIntake otherInstance = intake(new Transactions(store.pool), NO_DAILY_LIMITS);
+        RefundIntake otherInstance = StoreFixture.builder(store.pool, new ScriptedGateway()).policy(LIMITS).build().refundIntake;
 
         try (var first =
                 Paused.at(PausePoint.BEFORE_COMMIT, () -> intake.accept(here, new Requester.Operator("ann")))) {
@@ -310,7 +303,7 @@ class SingleOperatorLimitsTest {
 
     @Test
     void rejected_request_does_not_count_toward_the_limit() {
-        RefundIntake limited = intake(store.transactions, new DailyLimits(Map.of("shop", Map.of("EUR", 4_000L))));
+        RefundIntake limited = store.engine(LIMITS.withDailyLimits(Map.of("shop", Map.of("EUR", 4_000L)))).refundIntake;
         limited.accept(seen(payment, 3_000), new Requester.Operator("ann"));
 
         assertThat(brief(limited.accept(seen(payment, 2_000), new Requester.Operator("ann"))))
@@ -324,7 +317,7 @@ class SingleOperatorLimitsTest {
         assertThat(brief(intake.alwaysRequiringApproval().accept(request, new Requester.Operator("ann"))))
                 .isEqualTo(WAITS);
 
-        var approvals = new Approver(store.transactions);
+        var approvals = new Approver(store.engine);
         assertThat(approvals.approve(approvals.look(request.key()), "ann")).isEqualTo("SELF_APPROVAL");
     }
 

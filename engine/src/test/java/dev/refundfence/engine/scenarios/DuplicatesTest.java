@@ -321,7 +321,7 @@ class DuplicatesTest extends ReadablePayment {
                 plain.key(), plain.paymentId(), plain.amount(), plain.extras(), null, false, seenRefundableMinor);
         var accepted = (IntakeResult.Accepted) store.refundIntake.accept(request, requester);
         if (requester instanceof Requester.Operator) {
-            var approver = new Approver(store.transactions);
+            var approver = new Approver(store.engine);
             assertThat(approver.approve(approver.look(request.key()), "bob")).isEqualTo("applied");
         }
         return accepted.refund().jobId();

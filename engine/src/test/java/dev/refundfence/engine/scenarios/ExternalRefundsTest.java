@@ -254,7 +254,7 @@ class ExternalRefundsTest {
     }
 
     private long orphans() {
-        return new Reviews(store.transactions)
+        return store.engine.reviews
                 .orphans(0, 100).items().stream()
                         .filter(orphan -> orphan.account().equals(provider.name))
                         .count();

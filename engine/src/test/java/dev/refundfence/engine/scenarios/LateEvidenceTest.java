@@ -163,8 +163,7 @@ class LateEvidenceTest {
                 .isNotNull();
         store.rows.execute("UPDATE outflows SET next_lookup_at = IF(job_id = " + job + ", UTC_TIMESTAMP(6), NULL)");
         provider.onNextCall(send -> response(answer));
-        var lookups = new OutflowLookups(store.transactions, Duration.ofHours(1));
-        var calls = new OutflowCalls(lookups, new EvidenceInbox(store.transactions), provider.alone());
+        OutflowCalls calls = store.engine(provider).outflowCalls;
         WithoutTemporal.lookupDue(calls, store.transactions, StoreFixture.LEDGER, StoreFixture.ACCOUNT);
         return store.rows.job(job).getState().word();
     }

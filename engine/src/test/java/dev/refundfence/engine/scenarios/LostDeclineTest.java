@@ -1,4 +1,5 @@
 package dev.refundfence.engine.scenarios;
+import dev.refundfence.engine.Engine;
 
 import static dev.refundfence.engine.StoreFixture.LEDGER;
 import static dev.refundfence.engine.fence.Claims.RateLimiter.UNLIMITED;
@@ -113,32 +114,22 @@ class LostDeclineTest {
 
     /** Makes a call every ten minutes until the refund is closed or in review. */
     private void work() {
-        String account = gateway.account();
-        var claims =
-                new Claims(store.transactions, new Claims.Holder("worker", any -> Duration.ofHours(1)), any -> account);
-        var call = new ProviderCall(
-                new FencedCalls(
-                        store.transactions, any -> gateway.contract(), any -> account, StoreFixture.BEGIN_WITHIN),
-                new Providers(Map.of(LEDGER, gateway)),
-                new ProviderControls(store.transactions),
-                new EvidenceInbox(store.transactions),
-                () -> 0);
-        var writes = new ClosingSteps(store.transactions, "worker", any -> gateway.contract());
-        for (int round = 0;
+        Engine engine = store.engine(gateway, settings -> settings.lease(Duration.ofHours(1)));
+for (int round = 0;
                 round < MOST_CLAIMS && store.rows.job(job).getState().equals(RefundState.READY);
                 round++) {
             store.rows.advanceTime(job, "10 MINUTE");
-            ClaimResult claim = claims.claim(store.rows.key(job), UUID.randomUUID(), UNLIMITED);
-            call.make(claim.fence(), claim.refund().nextAction());
-            writes.write(claim.fence());
+            ClaimResult claim = engine.claims.claim(store.rows.key(job), UUID.randomUUID(), UNLIMITED);
+            engine.providerCall.make(claim.fence(), claim.refund().nextAction());
+            new ClosingSteps(engine.fencedWrites).write(claim.fence());
         }
     }
 
     private void topUp() {
         stripe.topUp(payment);
-        new ProviderControls(store.transactions)
+        store.engine.providerControls
                 .reportTopUp(LEDGER, new ProviderControls.ProviderControl.AuditInfo("ann", "transfer 7"));
-        assertThat(new LowBalances(store.transactions).releaseToppedUp(10)).containsExactly(job);
+        assertThat(store.engine.lowBalances.releaseToppedUp(10)).containsExactly(job);
     }
 
     private void isPaidOnce() {

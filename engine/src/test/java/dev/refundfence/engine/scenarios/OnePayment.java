@@ -1,4 +1,5 @@
 package dev.refundfence.engine.scenarios;
+import dev.refundfence.engine.Engine;
 
 import static dev.refundfence.engine.StoreFixture.LEDGER;
 import static dev.refundfence.engine.StoreFixture.SHOP;
@@ -48,7 +49,8 @@ import java.util.UUID;
 final class OnePayment {
     static final long CAPTURED = 10_000;
 
-    final Transactions transactions;
+    final Engine engine;
+final Transactions transactions;
     final EvidenceInbox inbox;
     final OutflowLookups lookups;
     final OutflowCalls outflowCalls;
@@ -56,34 +58,21 @@ final class OnePayment {
 
     private final StoreFixture store;
     private final String name;
-    private final Claims claims;
-    private final ProviderCall call;
-    private final ClosingSteps writes;
+    
 
     OnePayment(StoreFixture store, DashboardProvider provider) {
         this.store = store;
         name = provider.name;
-        transactions = store.transactions;
-        Providers providers = new Providers(Map.of(LEDGER, provider));
-        inbox = new EvidenceInbox(transactions);
-        claims = new Claims(transactions, new Claims.Holder("worker-1", any -> Duration.ofHours(1)), any -> name);
-        FencedCalls calls =
-                new FencedCalls(transactions, any -> provider.contract(), any -> name, StoreFixture.BEGIN_WITHIN);
-        call = new ProviderCall(calls, providers, new ProviderControls(transactions), inbox, () -> 0);
-        writes = new ClosingSteps(transactions, "worker-1", any -> provider.contract());
-        lookups = new OutflowLookups(transactions, Duration.ofHours(1));
-        outflowCalls = new OutflowCalls(lookups, inbox, providers);
-        var reader = new PaymentReader(providers, inbox);
-        resolutions = new Resolutions(
-                transactions,
-                any -> provider.contract(),
-                reader::readBeforePaying,
-                StoreFixture.STAFF,
-                new DailyLimits(Map.of()));
+        engine = store.engine(provider, settings -> settings.lease(Duration.ofHours(1)));
+transactions = engine.transactions;
+inbox = engine.evidenceInbox;
+lookups = engine.outflowLookups;
+outflowCalls = engine.outflowCalls;
+resolutions = engine.resolutions;
     }
 
     OnePayment register() {
-        new PaymentIntake(transactions)
+        engine.paymentIntake
                 .register(new Payment(
                         SHOP, name, new Payment.ProviderRef(LEDGER, name, name), new Money(CAPTURED, "EUR")));
         return this;
@@ -107,7 +96,7 @@ final class OnePayment {
                 .refund()
                 .jobId();
         beforeApproval.run();
-        var approvals = new Approver(transactions);
+        var approvals = new Approver(store.engine);
         approvals.approve(approvals.look(request.key()), "bob");
         return job;
     }
@@ -142,7 +131,7 @@ final class OnePayment {
 
     /** The same for a line about a dispute. */
     void importChargeback(ReportedRefund line) {
-        new DisputeInbox(transactions).storeChargeback(LEDGER, name, line);
+        engine.disputeInbox.storeChargeback(LEDGER, name, line);
     }
 
     /** Skips the refund's wait, then claims, calls and writes once. Returns the answer to the claim. */
@@ -152,15 +141,15 @@ final class OnePayment {
 
     ClaimResult.Status turn(long job, Runnable beforeWrite) {
         RefundKey key = store.rows.key(job);
-        ClaimResult answer = claims.claim(key, UUID.randomUUID(), UNLIMITED);
+        ClaimResult answer = engine.claims.claim(key, UUID.randomUUID(), UNLIMITED);
         if (answer.result() == ClaimResult.Status.NOT_DUE) {
             store.rows.makeDue(job);
-            answer = claims.claim(key, UUID.randomUUID(), UNLIMITED);
+            answer = engine.claims.claim(key, UUID.randomUUID(), UNLIMITED);
         }
         if (answer.fence() != null) {
-            call.make(answer.fence(), answer.refund().nextAction());
+            engine.providerCall.make(answer.fence(), answer.refund().nextAction());
             beforeWrite.run();
-            writes.write(answer.fence());
+            new ClosingSteps(engine.fencedWrites).write(answer.fence());
         }
         return answer.result();
     }

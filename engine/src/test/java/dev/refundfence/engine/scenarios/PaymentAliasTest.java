@@ -29,7 +29,7 @@ class PaymentAliasTest extends PaymentWithAPast {
     }
 
     private static List<String> found(String text) {
-        return new RefundSearch(store.transactions)
+        return store.engine.refundSearch
                 .paymentsMatchingText(text).stream()
                         .map(stored -> stored.payment().paymentId())
                         .toList();

@@ -180,7 +180,7 @@ class PaymentReadTest {
         answer = new PaymentRead.NoResponse(new NotSent(StopReason.CREDENTIALS_REJECTED, "needs Disputes", null));
 
         assertThat(turn(books.accept(3_000))).isEqualTo("ready");
-        assertThat(new ProviderControls(store.transactions)
+        assertThat(store.engine.providerControls
                         .get(StoreFixture.LEDGER)
                         .pauseReason())
                 .isEqualTo("needs Disputes");

@@ -117,9 +117,8 @@ abstract class PaymentWithAPast {
     };
 
     final OnePayment books = new OnePayment(store, provider);
-    final Registrations registrations = new Registrations(store.transactions, new Providers(Map.of(LEDGER, provider)));
-    final RefundRequests requests = new RefundRequests(
-            StoreFixture.intake(store.transactions, name -> provider.contract()), store.payments, registrations);
+    final Registrations registrations = books.engine.registrations;
+    final RefundRequests requests = books.engine.refundRequests;
 
     @BeforeAll
     static void open() {

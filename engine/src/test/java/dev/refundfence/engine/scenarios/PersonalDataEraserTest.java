@@ -79,7 +79,7 @@ class PersonalDataEraserTest {
     private final ReviewFixture desk = new ReviewFixture(store);
 
     /** With no retention period, so that every row has expired. */
-    private final PersonalDataEraser content = new PersonalDataEraser(store.transactions, Duration.ZERO);
+    private final PersonalDataEraser content = store.engineWith(settings -> settings.retention(Duration.ZERO)).personalDataEraser;
 
     @Test
     void erases_customer_name_from_every_table_and_leaves_other_data_unchanged() {
@@ -109,7 +109,7 @@ class PersonalDataEraserTest {
         assertThat(erase("no-such-payment")).isEqualTo(new ErasureResult.UnknownPayment());
 
         assertThat(store.rows.job(store.rows.jobId(other.key())).getReason()).isEqualTo(NAME);
-        assertThat(new AuditLog(store.transactions)
+        assertThat(store.engine.auditLog
                         .page(new AuditLog.Filter(null, "erase_payment", null, null, null), null, 10))
                 .extracting(entry -> entry.operator() + " " + entry.paymentId() + " " + entry.reason())
                 .hasSize(2)
@@ -119,7 +119,7 @@ class PersonalDataEraserTest {
     @Test
     void expired_personal_data_is_erased_even_if_it_belongs_to_no_payment() {
         closedPaymentsWithTheName();
-        new Reviews(store.transactions).dismissOrphans(List.of(observation("NULL")), "ann", NAME);
+        store.engine.reviews.dismissOrphans(List.of(observation("NULL")), "ann", NAME);
         batches.batches.cancel(batches.checked(ANN, List.of(line("cancelled", "no-such-payment"))), ANN, NAME);
         batches.runWithoutSends();
         store.rows.execute(
@@ -127,7 +127,7 @@ class PersonalDataEraserTest {
                         + " digest, explained_by, reason, at) VALUES ('ledger', 'default', 're_1', 'unknown', '', 'ann', '"
                         + NAME + "', UTC_TIMESTAMP(6))");
 
-        assertThat(new PersonalDataEraser(store.transactions, Duration.ofDays(1)).eraseNextExpired())
+        assertThat(store.engineWith(settings -> settings.retention(Duration.ofDays(1))).personalDataEraser.eraseNextExpired())
                 .isZero();
         assertThat(columnsWithTheName()).contains("batches.note", "settlement_explanations.reason");
 
@@ -153,7 +153,7 @@ class PersonalDataEraserTest {
 
     private List<String> keysFoundByName() {
         var byName = new RefundFilter(NAME, Set.of(), null, null, null, false, null, null, RefundFilter.Ids.ANY);
-        return new RefundSearch(store.transactions, List.of("customer"))
+        return store.engineWith(settings -> settings.searchableMetadata(List.of("customer"))).refundSearch
                 .page(byName, null, 10).items().stream()
                         .map(found -> found.refund().operationKey())
                         .toList();
@@ -178,7 +178,7 @@ class PersonalDataEraserTest {
 
         assertIsKept(refund.paymentId());
 
-        new WorkList(store.transactions).markHandled(List.of(job), "ann", NAME);
+        store.engine.workList.markHandled(List.of(job), "ann", NAME);
         content.eraseNextExpired();
         assertThat(columnsWithTheName()).isEmpty();
     }
@@ -242,7 +242,7 @@ class PersonalDataEraserTest {
                         new BatchLine.Invalid(2, List.of(id, NAME), null, "key_invalid", "operation_key is missing"))
                 .iterator();
         var file = new BatchUploads.FileInfo(SHOP, null, "typos.csv", List.of("payment_id", "reason"), ",");
-        new BatchUploads(store.transactions).upload(file, lines, "a".repeat(64));
+        store.engine.batchUploads.upload(file, lines, "a".repeat(64));
         batches.checkUploads();
         store.rows.execute("UPDATE batches SET state = 'cancelled', ended_at = UTC_TIMESTAMP(6)");
 
@@ -324,7 +324,7 @@ class PersonalDataEraserTest {
                 List.of("debit-" + refundedExternal),
                 new Money(500, "EUR"),
                 ReportedRefund.Status.SUCCEEDED);
-        new EvidenceInbox(store.transactions)
+        store.engine.evidenceInbox
                 .store(
                         Reports.webhooks(LEDGER, ACCOUNT, true),
                         new ProviderEvent(
@@ -371,7 +371,7 @@ class PersonalDataEraserTest {
     private ValidRefundRequest rejected() {
         ValidRefundRequest request = request(store.payment(), 900);
         store.refundIntake.accept(request, new Requester.Operator("ann"));
-        var approver = new Approver(store.transactions);
+        var approver = new Approver(store.engine);
         assertThat(approver.reject(approver.look(request.key()), NAME, "bob")).isEqualTo("rejected");
         return request;
     }

@@ -1,4 +1,5 @@
 package dev.refundfence.engine.scenarios;
+import dev.refundfence.engine.Engine;
 
 import static dev.refundfence.engine.StoreFixture.SHOP;
 import static dev.refundfence.engine.fence.Claims.RateLimiter.UNLIMITED;
@@ -45,9 +46,7 @@ final class RealAdapter {
     private final StoreFixture store;
     private final String name;
     private final String account;
-    private final Claims claims;
-    private final ProviderCall call;
-    private final ClosingSteps writes;
+    private final Engine engine;
 
     RealAdapter(StoreFixture store, ProviderType type, FakeProvider fake, Map<String, String> settings) {
         Map<String, String> values = new HashMap<>(fake.settings());
@@ -56,22 +55,9 @@ final class RealAdapter {
         this.store = store;
         name = type.name();
         account = gateway.account();
-        var providers = new Providers(Map.of(name, gateway));
-        var controls = new ProviderControls(store.transactions);
-        var inbox = new EvidenceInbox(store.transactions);
-        var calls = new FencedCalls(
-                store.transactions, any -> gateway.contract(), any -> account, StoreFixture.BEGIN_WITHIN);
-        intake = StoreFixture.intake(store.transactions, any -> gateway.contract());
-        claims = new Claims(
-                store.transactions, new Claims.Holder("worker-1", any -> Duration.ofHours(1)), any -> account);
-        call = new ProviderCall(calls, providers, controls, inbox, () -> 0);
-        writes = new ClosingSteps(store.transactions, "worker-1", any -> gateway.contract());
-        resolutions = new Resolutions(
-                store.transactions,
-                any -> gateway.contract(),
-                new PaymentReader(providers, inbox)::readBeforePaying,
-                StoreFixture.STAFF,
-                new DailyLimits(Map.of()));
+        engine = store.engine(new Providers(Map.of(name, gateway)), builder -> builder.lease(Duration.ofHours(1)));
+intake = engine.refundIntake;
+resolutions = engine.resolutions;
     }
 
     /** Registers 100.00 EUR under the provider's id. */
@@ -101,9 +87,9 @@ final class RealAdapter {
     /** Skips the refund's wait, and claims, calls and writes once. Returns its state, or its review reason. */
     String turn(long job) {
         store.rows.makeDue(job);
-        ClaimResult answer = claims.claim(store.rows.key(job), UUID.randomUUID(), UNLIMITED);
-        call.make(answer.fence(), answer.refund().nextAction());
-        writes.write(answer.fence());
+        ClaimResult answer = engine.claims.claim(store.rows.key(job), UUID.randomUUID(), UNLIMITED);
+        engine.providerCall.make(answer.fence(), answer.refund().nextAction());
+        new ClosingSteps(engine.fencedWrites).write(answer.fence());
         RefundJobsRecord row = store.rows.job(job);
         return row.getReviewReason() == null
                 ? row.getState().word()

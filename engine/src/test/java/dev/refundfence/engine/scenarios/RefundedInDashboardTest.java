@@ -166,7 +166,7 @@ class RefundedInDashboardTest extends ReadablePayment {
         long job = books.accept(3_000);
         turn(job);
         String other = "other-" + provider.name;
-        new PaymentIntake(books.transactions)
+        books.engine.paymentIntake
                 .register(new Payment(
                         StoreFixture.SHOP,
                         other,

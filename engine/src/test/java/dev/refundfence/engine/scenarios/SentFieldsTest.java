@@ -252,7 +252,7 @@ class SentFieldsTest {
         assertThat(stripe.events().getLast()).as("Stripe's echo").contains("Miller");
         assertOnlyTheSameFieldsAreARepeat();
 
-        new PersonalDataEraser(store.transactions, Duration.ofDays(1)).erase("shop", payment, "ann", "ticket 7");
+        store.engine.personalDataEraser.erase("shop", payment, "ann", "ticket 7");
 
         assertThat(store.rows.job(job).formatJSON()).doesNotContain("Miller", "reverse_transfer");
         assertOnlyTheSameFieldsAreARepeat();

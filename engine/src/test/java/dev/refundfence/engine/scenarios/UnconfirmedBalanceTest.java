@@ -23,7 +23,7 @@ class UnconfirmedBalanceTest {
     private final DashboardProvider provider = new DashboardProvider("undecided");
     private final OnePayment books = new OnePayment(store, provider).register();
     private final DashboardProvider.Refund reported = provider.make(null, 3_000);
-    private final RefundIntake intake = StoreFixture.intake(store.transactions, name -> StoreFixture.CONTRACT);
+    private final RefundIntake intake = store.refundIntake;
     private final ValidRefundRequest whole =
             StoreFixture.request(books.balance().payment().paymentId(), 10_000);
 

@@ -288,7 +288,7 @@ class WaitingRefundsTest extends ReadablePayment {
 
         assertThat(store.cancels.cancel(store.rows.key(job))).isInstanceOf(CancellationResult.Cancelled.class);
 
-        assertThat(new WorkList(store.transactions).find(store.rows.key(job))).isNull();
+        assertThat(store.engine.workList.find(store.rows.key(job))).isNull();
         assertThat(state(kept)).isEqualTo("ready");
     }
 

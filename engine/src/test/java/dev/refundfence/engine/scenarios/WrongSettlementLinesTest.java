@@ -81,7 +81,7 @@ class WrongSettlementLinesTest extends ReadablePayment {
         assertThat(books.resolve(job, Resolution.CONFIRM_SUCCEEDED, Details.forConfirmSucceeded(id, null)))
                 .isInstanceOf(ResolutionResult.Applied.class);
 
-        var files = new SettlementFiles(books.transactions);
+        var files = books.engine.settlementFiles;
         SettlementFile file = files.beginUpload(
                 new SettlementFile.Content(
                         LEDGER, provider.name, "0".repeat(64), "plain", "day.csv", 1, null, null, null, null),

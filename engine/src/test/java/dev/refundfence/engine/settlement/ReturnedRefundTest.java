@@ -55,7 +55,7 @@ class ReturnedRefundTest {
     }
 
     private Statement statementOf(SettlementLine... lines) {
-        var files = new SettlementFiles(store.transactions);
+        var files = store.engine.settlementFiles;
         var content = new SettlementFile.Content(
                 StoreFixture.LEDGER,
                 StoreFixture.ACCOUNT,
@@ -71,6 +71,6 @@ class ReturnedRefundTest {
         files.addLines(file.id(), 0, List.of(lines));
         files.markStored(file.id());
         files.compareAndStoreEvidence(file);
-        return new Statements(store.transactions).build(files.find(file.id()), Duration.ofHours(1), null);
+        return store.engine.statements.build(files.find(file.id()), Duration.ofHours(1), null);
     }
 }

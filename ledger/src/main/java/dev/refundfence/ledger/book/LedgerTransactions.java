@@ -1,4 +1,6 @@
 package dev.refundfence.ledger.book;
+import org.jooq.impl.DSL;
+import org.jooq.SQLDialect;
 
 import dev.refundfence.sql.DatabaseFailedException;
 import dev.refundfence.sql.TransactionResult;
@@ -10,7 +12,7 @@ import javax.sql.DataSource;
 import org.jooq.DSLContext;
 
 /** The ledger's transactions: retries lock conflicts, and reports contention as {@link Busy}. Thread-safe. */
-public final class LedgerTransactions extends TransactionRunner {
+public final class LedgerTransactions extends TransactionRunner<DSLContext> {
 
     /** Each try waits up to 2 s for a lock (innodb_lock_wait_timeout in ledger.yml), so a blocked transaction gives up after about 6 s. */
     private static final int MAX_TRIES = 3;
@@ -42,7 +44,12 @@ public final class LedgerTransactions extends TransactionRunner {
     }
 
     @Override
-    protected int maxTries(int errorCode) {
+protected DSLContext begin(Connection connection) {
+return DSL.using(connection, SQLDialect.MYSQL, JOOQ_SETTINGS);
+}
+
+@Override
+protected int maxTries(int errorCode) {
         return isLockConflict(errorCode) ? MAX_TRIES : 1;
     }
 

@@ -15,9 +15,9 @@ public final class SeenNonces {
     // Limits how many row locks one pruning transaction holds.
     private static final int MAX_ROWS_PER_DELETE = 1_000;
 
-    private final TransactionRunner transactions;
+    private final TransactionRunner<?> transactions;
 
-    public SeenNonces(TransactionRunner transactions) {
+    public SeenNonces(TransactionRunner<?> transactions) {
         this.transactions = transactions;
     }
 

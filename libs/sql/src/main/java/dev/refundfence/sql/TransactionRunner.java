@@ -20,8 +20,10 @@ import org.slf4j.LoggerFactory;
  * Runs work in one explicit transaction on one connection. Autocommit is never used: the server may apply an autocommit write after the
  * client has timed out. Every failure is followed by a ROLLBACK, because a lock-wait timeout leaves the transaction open with its earlier
  * statements. Subclasses choose the pool and the retry limits. Thread-safe.
+ *
+ * @param <X> what the work runs its statements on
  */
-public abstract class TransactionRunner {
+public abstract class TransactionRunner<X extends DSLContext> {
 
     /** The error number of a lock-wait timeout. MySQL and MariaDB use the same numbers. */
     public static final int LOCK_WAIT_TIMEOUT = 1205;
@@ -46,7 +48,7 @@ public abstract class TransactionRunner {
 
     // SQL warnings are not fetched, because after a failure the pool may have closed the connection. The driver would
     // then throw a NullPointerException, which would hide the real error.
-    private static final Settings JOOQ_SETTINGS = new Settings()
+    protected static final Settings JOOQ_SETTINGS = new Settings()
             .withFetchWarnings(false)
             .withExecuteLogging(false)
             // The schema comes from the JDBC URL, so jOOQ need not look one up for every column.
@@ -58,7 +60,6 @@ public abstract class TransactionRunner {
             // Otherwise seek() renders (a, b) > (?, ?), for which MySQL scans the index from its start.
             .withRenderRowConditionForSeekClause(false);
 
-    private record Callbacks(List<Runnable> afterCommit, List<Runnable> afterRollback) {}
 
     /** Borrows a connection at READ COMMITTED, with a lock wait shorter than its socket timeout. */
     protected abstract Connection connect() throws SQLException;
@@ -74,6 +75,17 @@ public abstract class TransactionRunner {
     /** How many times in total to try a transaction that fails with this error number. */
     protected abstract int maxTries(int errorCode);
 
+    /** Wraps the connection of a new transaction, with {@link #JOOQ_SETTINGS}. */
+    protected abstract X begin(Connection connection);
+
+    /** Commits, by running {@code commitAndRelease}. A subclass can add steps before and after that. */
+    protected void commit(X transaction, Runnable commitAndRelease) {
+        commitAndRelease.run();
+    }
+
+    /** Runs once a transaction has ended without a confirmed commit. Must not throw. */
+    protected void afterRollback(X transaction) {}
+
     /**
      * Runs {@code work}, then commits or rolls back as its result says. After a deadlock or a lock-wait timeout, {@code work} may run
      * again from the start.
@@ -82,14 +94,10 @@ public abstract class TransactionRunner {
      * @throws DatabaseFailedException if nothing was committed; a {@link DuplicateKeyException} if a unique key was violated, and a
      *     {@link StatementRejectedException} if a retry cannot help
      */
-    public <T> T run(Function<DSLContext, TransactionResult<T>> work) {
+    public <T> T run(Function<X, TransactionResult<T>> work) {
         for (int tries = 1; ; tries++) {
-            Callbacks callbacks = new Callbacks(new ArrayList<>(), new ArrayList<>());
-            List<Runnable> toRun = callbacks.afterRollback();
             try {
-                TransactionResult<T> result = runOnce(work, callbacks);
-                toRun = result.commits() ? callbacks.afterCommit() : toRun;
-                return result.value();
+ return runOnce(work);
             } catch (DataAccessException e) {
                 if (tries >= maxTries(errorCode(e))) {
                     throw translateException(e);
@@ -100,35 +108,22 @@ public abstract class TransactionRunner {
                         tries);
             } catch (SQLException e) {
                 throw translateException(e);
-            } finally {
-                toRun.forEach(Runnable::run);
             }
         }
     }
 
     /** Like {@link #run}, and always commits. */
-    public final <T> T write(Function<DSLContext, T> work) {
+    public final <T> T write(Function<X, T> work) {
         return run(sql -> TransactionResult.commit(work.apply(sql)));
     }
 
     /** Like {@link #run}, and always rolls back, so a read never ends in an unknown COMMIT. */
-    public final <T> T read(Function<DSLContext, T> work) {
+    public final <T> T read(Function<X, T> work) {
         return run(sql -> TransactionResult.rollBack(work.apply(sql)));
     }
 
-    /** Runs {@code action} after the transaction of {@code sql} has committed, and not otherwise. The action must not throw. */
-    public static void afterCommit(DSLContext sql, Runnable action) {
-        callbacks(sql).afterCommit().add(action);
-    }
 
-    /** Runs {@code action} after the transaction of {@code sql} has ended without a confirmed commit. The action must not throw. */
-    public static void afterRollback(DSLContext sql, Runnable action) {
-        callbacks(sql).afterRollback().add(action);
-    }
 
-    private static Callbacks callbacks(DSLContext sql) {
-        return (Callbacks) Objects.requireNonNull(sql.data(Callbacks.class));
-    }
 
     /** The server's error number behind {@code failure}; 0 if there is none. */
     public static int errorCode(Throwable failure) {
@@ -136,72 +131,97 @@ public abstract class TransactionRunner {
         return cause == null ? 0 : cause.getErrorCode();
     }
 
-    private <T> TransactionResult<T> runOnce(Function<DSLContext, TransactionResult<T>> work, Callbacks callbacks)
-            throws SQLException {
-        Connection connection = connect();
-        boolean isReusable = true;
+    private <T> T runOnce(Function<X, TransactionResult<T>> work) throws SQLException {
+        var session = new Session(connect());
+        X transaction = begin(session.connection);
         try {
             // setAutoCommit costs a round trip even if nothing changes, so it is called only if needed.
-            if (connection.getAutoCommit()) {
-                connection.setAutoCommit(false);
+            if (session.connection.getAutoCommit()) {
+                session.connection.setAutoCommit(false);
             }
-            TransactionResult<T> result = applyOrRollBack(connection, work, callbacks);
+            TransactionResult<T> result = work.apply(transaction);
             if (result.commits()) {
-                commit(connection);
+                commit(transaction, session::commitAndRelease);
             } else {
-                connection.rollback();
+                session.connection.rollback();
             }
-            return result;
-        } catch (RuntimeException e) {
-            // A duplicate key is routine: every repeated request causes one, in a plain INSERT.
-            isReusable = errorCode(e) == 0 || errorCode(e) == DUPLICATE_KEY;
+            return result.value();
+        } catch (RuntimeException | Error e) {
+            session.abort(e);
             throw e;
         } finally {
-            release(connection, isReusable);
+            session.release();
+            if (!session.isCommitted) {
+                afterRollback(transaction);
+            }
         }
     }
 
-    // Rolls back on any exception, so that a bug cannot leave half a transaction for the next borrower to commit.
-    private static <T> TransactionResult<T> applyOrRollBack(
-            Connection connection, Function<DSLContext, TransactionResult<T>> work, Callbacks callbacks) {
-        try {
-            DSLContext sql = DSL.using(connection, SQLDialect.MYSQL, JOOQ_SETTINGS);
-            sql.data(Callbacks.class, callbacks);
-            return work.apply(sql);
-        } catch (RuntimeException | Error e) {
+    /** The connection of one transaction. */
+    private final class Session {
+        final Connection connection;
+        boolean isCommitted;
+        private boolean isReusable = true;
+        private boolean isReleased;
+
+        Session(Connection connection) {
+            this.connection = connection;
+        }
+
+        void commitAndRelease() {
+            try {
+                connection.commit();
+                isCommitted = true;
+            } catch (SQLException e) {
+                noteFailure(e);
+                throw new CommitUnknownException(
+                        "a COMMIT was not acknowledged, so it may or may not have been committed: retry with the same key",
+                        e);
+            } finally {
+                release();
+            }
+        }
+
+        // Rolls back on any exception, so that a bug cannot leave half a transaction for the next borrower to commit.
+        void abort(Throwable failure) {
+            if (isReleased) {
+                return;
+            }
+            noteFailure(failure);
             try {
                 connection.rollback();
             } catch (SQLException lost) {
                 // The connection is broken; the server rolls back when it detects that.
-                e.addSuppressed(lost);
+                failure.addSuppressed(lost);
             }
-            throw e;
+        }
+
+        private void noteFailure(Throwable failure) {
+            // A duplicate key is routine: every repeated request causes one, in a plain INSERT.
+            isReusable = errorCode(failure) == 0 || errorCode(failure) == DUPLICATE_KEY;
+        }
+
+        // A failure to close the connection is only logged, because throwing would make a committed transaction look
+        // failed.
+        void release() {
+            if (isReleased) {
+                return;
+            }
+            isReleased = true;
+            try {
+                if (isReusable) {
+                    connection.close();
+                } else {
+                    releaseAfterServerError(connection);
+                }
+            } catch (SQLException e) {
+                LOG.warn("a connection could not be returned to its pool, which replaces it", e);
+            }
         }
     }
 
-    private static void commit(Connection connection) {
-        try {
-            connection.commit();
-        } catch (SQLException e) {
-            throw new CommitUnknownException(
-                    "a COMMIT was not acknowledged, so it may or may not have been committed: retry with the same key",
-                    e);
-        }
-    }
 
-    // A failure to close the connection is only logged, because throwing would make a committed transaction look
-    // failed.
-    private void release(Connection connection, boolean isReusable) {
-        try {
-            if (isReusable) {
-                connection.close();
-            } else {
-                releaseAfterServerError(connection);
-            }
-        } catch (SQLException e) {
-            LOG.warn("a connection could not be returned to its pool, which replaces it", e);
-        }
-    }
+
 
     private static DatabaseFailedException translateException(Exception e) {
         Exception source = Objects.requireNonNullElse(findSqlException(e), e);

@@ -86,13 +86,13 @@ public final class DeskLogins {
             PasswordAuthenticator authenticator,
             SingleSignOn sso,
             Bulkhead bulkhead,
-            RequestPools pools,
+            Transactions transactions, RequestPools pools,
             RefundsProperties properties) {
         this.sessions = sessions;
         this.authenticator = authenticator;
         this.sso = sso;
         this.bulkhead = bulkhead;
-        this.audit = new OperatorActions(new Transactions(pools.writes()));
+        this.audit = new OperatorActions(transactions.on(pools.writes()));
         this.properties = properties;
     }
 

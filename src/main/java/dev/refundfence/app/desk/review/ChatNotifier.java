@@ -58,10 +58,10 @@ class ChatNotifier {
     private int roundsOfGrowth;
 
     @Autowired
-    ChatNotifier(Inbox inbox, Transactions transactions, RefundsProperties properties, TestAccounts testAccounts) {
+    ChatNotifier(Inbox inbox, ChatNotificationState announced, RefundsProperties properties, TestAccounts testAccounts) {
         this(
                 inbox::sizesByIdentity,
-                new ChatNotificationState(transactions),
+                announced,
                 properties.desk().chatWebhook(),
                 properties.desk().url(),
                 testAccounts.label());

@@ -54,7 +54,7 @@ class Inbox implements InboxGauge.Source {
             WorkList workList,
             Batches batches,
             RejectedRequests rejected,
-            BacklogCounts backlog,
+            BacklogCounts backlog, OpenDifferences differences,
             RecoveryMonitor recovery,
             StallMonitor stalls,
             RefundsProperties properties) {
@@ -65,7 +65,7 @@ class Inbox implements InboxGauge.Source {
         this.rejected = rejected;
         this.backlog = backlog;
         this.recovery = recovery;
-        this.differences = new OpenDifferences(workList.transactions());
+        this.differences = differences;
     }
 
     /**

@@ -53,14 +53,14 @@ public class InboxController {
             Reviews reviews,
             HeldRefunds heldRefunds,
             MenuCount menuCount,
-            LineSearch lines) {
+            LineSearch lines, DailyRefundTotals refundsOfDay) {
         this.lines = lines;
         this.inbox = inbox;
         this.workList = workList;
         this.reviews = reviews;
         this.heldRefunds = heldRefunds;
         this.menuCount = menuCount;
-        this.refundsOfDay = new DailyRefundTotals(workList.transactions());
+        this.refundsOfDay = refundsOfDay;
     }
 
     /**

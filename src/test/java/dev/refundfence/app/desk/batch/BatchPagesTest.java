@@ -1,4 +1,5 @@
 package dev.refundfence.app.desk.batch;
+import org.junit.jupiter.api.AutoClose;
 
 import static dev.refundfence.app.desk.page.Messages.message;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
@@ -42,7 +43,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("mariadb")
 class BatchPagesTest {
 
-    private final DeskFixture desk = DeskFixture.shared();
+    private static final long DAILY_LIMIT = 2_000;
+
+@AutoClose
+private static final DeskFixture desk = new DeskFixture(StoreFixture.POLICY.withDailyLimits(Map.of("shop", Map.of("EUR", DAILY_LIMIT))));
+
     private final StoreFixture store = desk.store;
     private final DeskClient ann = desk.as("ann");
     private final DeskClient bob = desk.as("bob");
@@ -92,7 +97,7 @@ class BatchPagesTest {
                 List.of("payment_id", "provider_fields.reverse_transfer", "metadata.guest"),
                 ",");
         List<BatchLine> lines = List.of(new BatchLine.Parsed(2, List.of(payment, "FALSE", ""), request));
-        long withFields = new BatchUploads(store.transactions)
+        long withFields = store.engine.batchUploads
                 .upload(file, lines.iterator(), Sha256.hex("fields of " + payment))
                 .batch()
                 .id();
@@ -111,7 +116,7 @@ class BatchPagesTest {
         check();
         assertThat(ann.open(page).text()).contains("the shop shop can refund up to €3.00 more in batches today");
 
-        set("totals = JSON_SET(totals, '$[0].amount.minor', " + (DeskFixture.DAILY_LIMIT + 100) + ")");
+        set("totals = JSON_SET(totals, '$[0].amount.minor', " + (DAILY_LIMIT + 100) + ")");
         assertThat(ann.open(page).text()).contains("€3.00 more than batches can still refund today");
     }
 
@@ -120,7 +125,7 @@ class BatchPagesTest {
         var file = new BatchUploads.FileInfo(StoreFixture.SHOP, null, "", List.of("payment_id"), ",");
         List<BatchLine> lines =
                 List.of(new BatchLine.Invalid(2, List.of("pay-typo"), null, "key_invalid", "operation_key is missing"));
-        long nameless = new BatchUploads(store.transactions)
+        long nameless = store.engine.batchUploads
                 .upload(file, lines.iterator(), payment + "nameless")
                 .batch()
                 .id();
@@ -212,7 +217,7 @@ class BatchPagesTest {
         assertThat(ann.open("/desk").text()).contains(alert, "Lines not refunded: 2");
 
         DeskClient.Page outdated = ann.open(page);
-        new Withdrawals(store.transactions).withdrawLine(id, 1, "bob", "voucher");
+        store.engine.withdrawals.withdrawLine(id, 1, "bob", "voucher");
         DeskClient.Page current = outdated.send("/desk/batch/handled", "reason", "a typo");
         assertThat(current.text()).contains("Nothing was changed", "Lines not refunded: 1");
         current.send("/desk/batch/handled", "reason", "a typo");
@@ -334,7 +339,7 @@ class BatchPagesTest {
     @Test
     void batch_page_counts_and_lists_the_cancelled_lines() {
         long tickets = startTwelveTickets();
-        var withdrawals = new Withdrawals(store.transactions);
+        var withdrawals = store.engine.withdrawals;
         int submittedLine = 2;
         int waitingLine = 12;
         withdrawals.withdrawLine(tickets, submittedLine, "ann", "voucher");
@@ -350,7 +355,7 @@ class BatchPagesTest {
     @Test
     void preview_omits_cancelled_lines() {
         long tickets = uploadWithWarnings();
-        new Withdrawals(store.transactions).withdrawLine(tickets, 4, "ann", "voucher");
+        store.engine.withdrawals.withdrawLine(tickets, 4, "ann", "voucher");
 
         assertThat(bob.open("/desk/batch?id=" + tickets).text())
                 .contains(
@@ -392,7 +397,7 @@ class BatchPagesTest {
     private long uploadExport(List<BatchLine> lines) {
         List<String> header = List.of("export.line", BatchLine.ORDER_NUMBER_COLUMN, BatchLine.CUSTOMER_COLUMN);
         var file = new BatchUploads.FileInfo(StoreFixture.SHOP, "ann", payment + ".csv", header, ",");
-        long export = new BatchUploads(store.transactions)
+        long export = store.engine.batchUploads
                 .upload(file, lines.iterator(), Sha256.hex("export of " + payment))
                 .batch()
                 .id();
@@ -434,7 +439,7 @@ class BatchPagesTest {
 
     private long upload(String version, List<BatchLine> lines) {
         var file = new BatchUploads.FileInfo(StoreFixture.SHOP, "ann", payment + ".csv", List.of("payment_id"), ",");
-        return new BatchUploads(store.transactions)
+        return store.engine.batchUploads
                 .upload(file, lines.iterator(), payment + version)
                 .batch()
                 .id();
@@ -451,16 +456,7 @@ class BatchPagesTest {
     }
 
     private BatchRunner runner() {
-        var none = new Providers(Map.of());
-        var providers = new BatchProviders(
-                new PaymentPreviews(new Registrations(store.transactions, none), Runnable::run),
-                none,
-                new ProviderControls(store.transactions));
-        return new BatchRunner(
-                store.transactions,
-                StoreFixture.intake(store.transactions, StoreFixture::contract),
-                providers,
-                Duration.ZERO);
+        return store.engineWith(settings -> settings.batchLease(Duration.ZERO)).batchRunner;
     }
 
     private Batch batch() {
@@ -468,7 +464,7 @@ class BatchPagesTest {
     }
 
     private Batch batch(long batch) {
-        return new Batches(store.transactions, StoreFixture.STAFF).find(batch).orElseThrow();
+        return store.engine.batches.find(batch).orElseThrow();
     }
 
     private void set(String columns) {

@@ -1,4 +1,7 @@
 package dev.refundfence.app.desk.report;
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.types.Policy;
+import dev.refundfence.engine.Engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -46,7 +49,7 @@ class DeskFindIT {
     private static Stack stack;
     private static Shop shop;
     private static HikariDataSource pool;
-    private static Transactions owner;
+    private static Engine owner;
     private static DeskBrowser viewer;
 
     @BeforeAll
@@ -57,7 +60,7 @@ class DeskFindIT {
         SchemaAccess access = stack.applicationSchema();
         pool = Databases.pool(
                 new DatabaseLogin(access.url(), access.migrationUser(), access.migrationPassword()), "owner", 1);
-        owner = new Transactions(pool);
+        owner = StoreFixture.engineOn(pool);
         List<NewRefund> requests = List.of(
                 refundRequest(7730, 990, "EUR", "order cancelled"),
                 refundRequest(7731, 4_237, "EUR", "missing part"),
@@ -93,7 +96,7 @@ class DeskFindIT {
     }
 
     private static void reportReference(String key, String reference) {
-        owner.write(sql -> sql.execute(
+        owner.transactions.write(sql -> sql.execute(
                 "UPDATE provider_observations o JOIN refund_jobs j ON j.id = o.job_id SET o.bank_reference = ?"
                         + " WHERE j.caller = ? AND j.operation_key = ?",
                 reference,
@@ -106,7 +109,7 @@ class DeskFindIT {
                 .plusSeconds(seconds)
                 .withZoneSameInstant(ZoneId.of("UTC"))
                 .toLocalDateTime();
-        owner.write(sql -> sql.execute(
+        owner.transactions.write(sql -> sql.execute(
                 "UPDATE outflows b JOIN refund_jobs j ON j.id = b.job_id SET b.booked_at = ?, j.closed_at = ?"
                         + " WHERE j.caller = ? AND j.operation_key = ?",
                 time,
@@ -172,7 +175,7 @@ class DeskFindIT {
                         "in USD US$86.50 1 refund",
                         ", 23:59 order-7734")
                 .doesNotContain("return-7735");
-        owner.write(sql -> sql.execute(
+        owner.transactions.write(sql -> sql.execute(
                 "UPDATE refund_jobs SET reason = ? WHERE caller = ? AND operation_key = 'return-7730'",
                 "=cmd|' /C calc'!A0",
                 CALLER));
@@ -220,7 +223,7 @@ class DeskFindIT {
                 List.of("wallet-order-7735/order-7735"),
                 new Money(500, "EUR"),
                 ReportedRefund.Status.SUCCEEDED);
-        new EvidenceInbox(owner)
+        owner.evidenceInbox
                 .store(
                         Reports.webhooks("ledger", "default", true),
                         new ProviderEvent(
@@ -253,7 +256,7 @@ class DeskFindIT {
     }
 
     private static void dispute(String id, Dispute.Status status, long minor) {
-        new EvidenceInbox(owner)
+        owner.evidenceInbox
                 .store(
                         Reports.webhooks("ledger", "default", false),
                         new Dispute(
@@ -266,7 +269,7 @@ class DeskFindIT {
     void audit_log_is_listed_filtered_and_exported() throws IOException {
         var operator = stack.operators().first();
         var refund = new OperatorActions.ActionTarget(CALLER, "return-7733", null, new Money(12_800, "JPY"));
-        new OperatorActions(owner)
+        owner.operatorActions
                 .record(new OperatorActions.Action(
                         operator.name(), OperatorActions.Kind.REDRIVE, refund, null, "@" + SCRIPT));
 

@@ -53,7 +53,7 @@ class ChatNotifierTest {
     private ChatNotifier instance(Supplier<Map<String, Long>> entries) {
         String webhook = "http://localhost:" + chat.getAddress().getPort() + "/hook";
         return new ChatNotifier(
-                entries, new ChatNotificationState(store.transactions), webhook, "https://refunds.example/desk", "");
+                entries, store.engine.chatNotificationState, webhook, "https://refunds.example/desk", "");
     }
 
     private void add(int entries) {

@@ -60,7 +60,7 @@ class DecisionPagesTest {
         long refund = desk.failed();
         assertThat(ann.open(desk.page("refund", refund)).text()).contains("failed because", TRANSFER);
 
-        new EvidenceInbox(store.transactions)
+        store.engine.evidenceInbox
                 .store(
                         Reports.webhooks(StoreFixture.LEDGER, StoreFixture.ACCOUNT, true),
                         new PaymentHint(List.of("debit-" + desk.payment(refund)), null));

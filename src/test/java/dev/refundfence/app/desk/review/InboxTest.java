@@ -121,7 +121,7 @@ class InboxTest {
     void background_job_does_not_reopen_a_resolved_settlement_file() throws IOException {
         long file = settlementFile("re_overtaken");
         Settlements settlements = desk.context.getBean(Settlements.class);
-        var differences = new OpenDifferences(store.transactions);
+        var differences = store.engine.openDifferences;
         store.rows.execute("UPDATE settlement_files SET count_due_at = '2020-01-01' WHERE id = " + file);
 
         differences.countNext(List.of("stripe"), id -> {
@@ -156,7 +156,7 @@ class InboxTest {
                         .formatted(dayBefore, refunds.getFirst(), dayBefore));
         var user = new CurrentUser("bob", List.of(), ZoneId.of("Asia/Taipei"), Instant.parse("2020-03-02T10:00:00Z"));
 
-        var today = new Today(new DailyRefundTotals(store.transactions), user);
+        var today = new Today(store.engine.dailyRefundTotals, user);
 
         assertThat(today.figures())
                 .containsExactly(
@@ -230,7 +230,7 @@ class InboxTest {
             assertThat(after.characters()).as("it lists more").isGreaterThan(before.characters() + 100);
             assertThat(after.statements()).isBetween(1, before.statements());
         });
-        List<Subject> subjects = new WorkList(store.transactions)
+        List<Subject> subjects = store.engine.workList
                 .awaitingDecision(null, null, null, 100).stream()
                         .map(OpenReview::subject)
                         .distinct()
@@ -296,7 +296,7 @@ class InboxTest {
         String name = UUID.randomUUID().toString();
         var file = new BatchUploads.FileInfo(StoreFixture.SHOP, "ann", name + ".csv", List.of("payment_id"), ",");
         BatchLine line = new BatchLine.Invalid(2, List.of(name), null, "key_invalid", "operation_key is missing");
-        long id = new BatchUploads(store.transactions)
+        long id = store.engine.batchUploads
                 .upload(file, List.of(line).iterator(), name)
                 .batch()
                 .id();
@@ -317,7 +317,7 @@ class InboxTest {
                 .id();
         Waits.awaitUntil(
                 () -> "the file is counted",
-                () -> new OpenDifferences(store.transactions).list(50).stream().anyMatch(file -> file.id() == id));
+                () -> store.engine.openDifferences.list(50).stream().anyMatch(file -> file.id() == id));
         return id;
     }
 }

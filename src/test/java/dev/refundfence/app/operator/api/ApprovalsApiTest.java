@@ -74,12 +74,7 @@ class ApprovalsApiTest {
                 "desk-shop", name, "pay-" + name, 600, "TWD", null, false, null);
         fixture.bean(RefundRequestService.class).request(asked, false, author);
         String key = fixture.lookedUp(5_000, "TWD");
-        var before = new Resolutions(
-                fixture.bean(Transactions.class),
-                ReviewApiFixture::contract,
-                query -> PaymentRead.NOT_READ,
-                StoreFixture.staff(Map.of(author, Set.of(OperatorPermissions.Role.REVIEWER)), StoreFixture.ALONE),
-                new DailyLimits(Map.of()));
+        var before = fixture.builder().policy(StoreFixture.POLICY).operatorRoles(StoreFixture.staff(Map.of(author, Set.of(OperatorPermissions.Role.REVIEWER)))).build().resolutions;
         var body = new ResolutionBody(
                 "confirm_nothing_moved",
                 fixture.as("bob").version(key),

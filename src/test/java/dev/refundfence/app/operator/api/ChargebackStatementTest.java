@@ -333,7 +333,7 @@ class ChargebackStatementTest {
     }
 
     private void report(Dispute.Status status, Money amount) {
-        new EvidenceInbox(fixture.bean(Transactions.class))
+        fixture.engine.evidenceInbox
                 .store(
                         Reports.webhooks("cards", ACCOUNT, true),
                         new Dispute("du_" + name, List.of("pi_" + name), status, amount, null));

@@ -1,4 +1,9 @@
 package dev.refundfence.app.operator.api;
+import dev.refundfence.engine.calls.ScriptedGateway;
+import java.util.function.Function;
+import dev.refundfence.app.startup.StoreConfiguration;
+import dev.refundfence.engine.types.Policy;
+import dev.refundfence.engine.Engine;
 
 import static dev.refundfence.engine.fence.Claims.RateLimiter.UNLIMITED;
 
@@ -92,23 +97,15 @@ final class ReviewApiFixture implements AutoCloseable {
     static final Caller SHOP = new Caller("desk-shop");
 
     private static final AtomicInteger NUMBER = new AtomicInteger();
-    private static final ProviderGateway LEDGER = new LedgerProvider()
-            .open(new ProviderSettings(
-                    URI.create("http://127.0.0.1:1"),
-                    "default",
-                    LedgerContract.DEFAULT,
-                    List.of(),
-                    Map.of("secret", SECRET)));
-    private static final ProviderContract CONTRACT = LEDGER.contract();
+    private static final Providers PROVIDERS = new ScriptedGateway(LedgerContract.DEFAULT).alone();
     private static final Set<OperatorPermissions.Role> BOTH_ROLES = Set.of(OperatorPermissions.Role.values());
-    private static final OperatorPermissions STAFF = StoreFixture.staff(
-            Map.of("ann", BOTH_ROLES, "Bob", BOTH_ROLES, "rita", Set.of(OperatorPermissions.Role.REVIEWER)),
-            new SingleOperatorLimits(Map.of("TWD", 10L), Map.of("TWD", Money.MAX_MINOR)));
+    private static final Function<String, Set<OperatorPermissions.Role>> STAFF = StoreFixture.staff(Map.of("ann", BOTH_ROLES, "Bob", BOTH_ROLES, "rita", Set.of(OperatorPermissions.Role.REVIEWER)));
+private static final Policy POLICY = Policy.DEFAULT.withAloneLimits(Map.of("TWD", 10L), Map.of("TWD", Money.MAX_MINOR));
     private static ReviewApiFixture shared;
 
     final SchemaAccess access = DatabaseServer.shared().freshSchema();
     private final HikariDataSource pool;
-    private final Transactions transactions;
+    final Engine engine;
     private final ConfigurableApplicationContext context;
     final JdbcClient sql;
 
@@ -134,8 +131,7 @@ final class ReviewApiFixture implements AutoCloseable {
         LowBalancesController.class,
         RecoveryController.class,
         RecoveryMonitor.class,
-        DataLossDetector.class,
-        OperatorActions.class,
+        StoreConfiguration.EngineServices.class,
         DatabaseProblems.class
     })
     static class TestApplication {}
@@ -146,54 +142,16 @@ final class ReviewApiFixture implements AutoCloseable {
                 access.user(),
                 List.of("%"));
         pool = Databases.pool(new DatabaseLogin(access.url(), access.user(), access.password()), "desk", 8);
-        transactions = new Transactions(pool);
+        engine = builder().build();
         // Not from the pool, whose connections have no autocommit.
         sql = JdbcClient.create(new DriverManagerDataSource(access.url(), access.user(), access.password()));
         context = new SpringApplicationBuilder(TestApplication.class)
                 .initializers(empty -> {
                     var beans = (org.springframework.context.support.GenericApplicationContext) empty;
-                    RefundQueries refunds = new RefundQueries(transactions);
+                    beans.registerBean(Engine.class, () -> engine);
                     beans.registerBean(Bulkhead.class, () -> new Bulkhead(Duration.ofSeconds(2)));
-                    beans.registerBean(SsoAccounts.class, () -> new SsoAccounts(transactions, transactions, ""));
-                    beans.registerBean(
-                            PersonalDataEraser.class, () -> new PersonalDataEraser(transactions, Duration.ofDays(540)));
-                    beans.registerBean(Reviews.class, () -> new Reviews(transactions));
-                    beans.registerBean(Withdrawals.class, () -> new Withdrawals(transactions));
-                    beans.registerBean(WorkList.class, () -> new WorkList(transactions));
-
-                    beans.registerBean(LowBalances.class, () -> new LowBalances(transactions));
-
-                    beans.registerBean(PaymentQueries.class, () -> new PaymentQueries(transactions));
-                    beans.registerBean(
-                            RefundRequests.class,
-                            () -> new RefundRequests(
-                                    StoreFixture.intake(transactions, ReviewApiFixture::contract),
-                                    new Payments(transactions),
-                                    new Registrations(transactions, new Providers(Map.of()))));
-                    beans.registerBean(RefundQueries.class, () -> refunds);
-                    beans.registerBean(
-                            Resolutions.class,
-                            () -> new Resolutions(
-                                    transactions,
-                                    ReviewApiFixture::contract,
-                                    query -> new PaymentRead.Described(
-                                            new Money(
-                                                    Money.MAX_MINOR,
-                                                    query.amount().currency()),
-                                            null,
-                                            false,
-                                            PaymentRead.RefundCoverage.EXPLAINED),
-                                    STAFF,
-                                    new DailyLimits(Map.of())));
-                    beans.registerBean(UndeliveredEvents.class, () -> new UndeliveredEvents(transactions));
-                    ProviderControls controls = new ProviderControls(transactions);
-                    beans.registerBean(ProviderControls.class, () -> controls);
-                    beans.registerBean(
-                            Recovery.class,
-                            () -> new Recovery(transactions, beans.getBean(DataLossDetector.class), Set.of("ledger")));
-                    beans.registerBean(Transactions.class, () -> transactions);
-                    beans.registerBean(OperatorPermissions.class, () -> STAFF);
-                    beans.registerBean(Providers.class, () -> new Providers(Map.of("ledger", LEDGER)));
+                    beans.registerBean(SsoAccounts.class, () -> new SsoAccounts(engine.transactions, engine.transactions, ""));
+beans.registerBean(Providers.class, () -> PROVIDERS);
                 })
                 .run(settings().entrySet().stream()
                         .map(setting -> "--" + setting.getKey() + "=" + setting.getValue())
@@ -229,9 +187,10 @@ final class ReviewApiFixture implements AutoCloseable {
                 Map.entry("refunds.operators[3].roles", "reviewer"));
     }
 
-    static ProviderContract contract(String provider) {
-        return provider.equals("ledger") ? CONTRACT : null;
-    }
+/** The application's settings, for another instance on these tables. */
+Engine.Builder builder() {
+return StoreFixture.builder(pool, PROVIDERS).policy(POLICY).operatorRoles(STAFF).workerName("w");
+}
 
     /** For tests that do not mind other tests' rows. It lives as long as the JVM. */
     static synchronized ReviewApiFixture shared() {
@@ -266,7 +225,7 @@ final class ReviewApiFixture implements AutoCloseable {
     /** Registers a payment with the id {@code pay-} and the returned name. */
     String payment(long minor, String currency) {
         String name = "r-" + NUMBER.incrementAndGet();
-        new PaymentIntake(transactions)
+        engine.paymentIntake
                 .register(new Payment(
                         SHOP,
                         "pay-" + name,
@@ -278,7 +237,7 @@ final class ReviewApiFixture implements AutoCloseable {
     /** Creates a refund that waits for its first send, and returns its key. */
     String unsent(long minor, String currency) {
         String name = payment(minor, currency);
-        StoreFixture.intake(transactions, ReviewApiFixture::contract)
+        engine.refundIntake
                 .accept(new ValidRefundRequest(
                         new RefundKey(SHOP, new OperationKey(name)),
                         "pay-" + name,
@@ -312,7 +271,7 @@ final class ReviewApiFixture implements AutoCloseable {
     /** Stores the provider's proof of a refund of this refund's payment, in TWD: ours if {@code withOurKey}, else made outside. */
     void providerPaid(String key, String providerRefundId, long minor, boolean withOurKey) {
         Money amount = new Money(minor, "TWD");
-        new EvidenceInbox(transactions)
+        engine.evidenceInbox
                 .store(
                         Reports.webhooks("ledger", "default", true),
                         new ProviderEvent(
@@ -335,17 +294,17 @@ final class ReviewApiFixture implements AutoCloseable {
 
     /** Claims the refund, begins the call, and moves it to review without a response. */
     void toReview(long jobId, NextAction call) {
-        Duration lease = Duration.ofSeconds(30);
+        
         OperationKey key = new OperationKey(sql.sql("SELECT operation_key FROM refund_jobs WHERE id = ?")
                 .param(jobId)
                 .query(String.class)
                 .single());
-        Fence fence = new Claims(transactions, new Claims.Holder("w", any -> lease), provider -> "default")
+        Fence fence = engine.claims
                 .claim(new RefundKey(SHOP, key), UUID.randomUUID(), UNLIMITED)
                 .fence();
         StoreFixture.begin(
-                new FencedCalls(transactions, ReviewApiFixture::contract, provider -> "default", lease), fence, call);
-        new ClosingSteps(transactions, "w", ReviewApiFixture::contract)
+                engine.fencedCalls, fence, call);
+        new ClosingSteps(engine.fencedWrites)
                 .forceReview(fence, ReviewReason.OUTCOME_UNKNOWN);
         sendsWereBegun(jobId, "2 HOUR");
     }

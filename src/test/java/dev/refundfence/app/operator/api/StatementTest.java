@@ -47,7 +47,7 @@ class StatementTest {
 
     private final ReviewApiFixture fixture = ReviewApiFixture.shared();
     private final OperatorHttpClient ann = fixture.as("ann");
-    private final SettlementFiles files = new SettlementFiles(fixture.bean(Transactions.class));
+    private final SettlementFiles files = fixture.engine.settlementFiles;
 
     @ParameterizedTest
     @CsvSource({"STRIPE,acct_1/test", "ADYEN,ShopEU", "PAYPAL,SHOPPAYPAL123"})
@@ -165,7 +165,7 @@ class StatementTest {
         assertThat(ann.post(path, body).brief()).isEqualTo("200 explained");
         assertThat(ann.post(path, body).brief()).isEqualTo("200 explained");
         assertThat(differences(file, "told")).containsExactly("other_amount");
-        assertThat(new AuditLog(fixture.bean(Transactions.class))
+        assertThat(fixture.engine.auditLog
                         .page(new AuditLog.Filter("ann", "explain_difference", null, null, null), null, 100))
                 .extracting(AuditLog.Entry::detail)
                 .containsOnlyOnce("cards, re_told, other_amount");

@@ -1,4 +1,5 @@
 package dev.refundfence.engine.books.outbox;
+import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.OUTBOX_EVENTS;
 
@@ -13,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jooq.Condition;
-import org.jooq.DSLContext;
 import org.jooq.Records;
 import org.jooq.impl.DSL;
 
@@ -53,28 +53,28 @@ public final class EventOutbox {
     public List<OutgoingEvent> takeDue(Caller caller, int atMost, Duration lease) {
         Optional<List<OutgoingEvent>> page;
         do {
-            page = transactions.write(sql -> takePage(sql, caller, atMost, lease));
+            page = transactions.write(tx -> takePage(tx, caller, atMost, lease));
         } while (page.isPresent() && page.get().isEmpty());
         return page.orElse(List.of());
     }
 
     /** Marks the event as delivered, even if another sender has taken it since. The refund's next event becomes due. */
     public void markDelivered(String eventId) {
-        transactions.write(sql -> {
-            sql.update(OUTBOX_EVENTS)
+        transactions.write(tx -> {
+            tx.update(OUTBOX_EVENTS)
                     .set(OUTBOX_EVENTS.DELIVERED_AT, DatabaseClock.NOW)
                     .setNull(OUTBOX_EVENTS.DEAD_AT)
                     .setNull(OUTBOX_EVENTS.NEXT_TRY_AT)
                     .setNull(OUTBOX_EVENTS.LAST_ERROR)
                     .where(OUTBOX_EVENTS.EVENT_ID.eq(eventId))
                     .execute();
-            return makeLaterEventsDue(sql, eventId);
+            return makeLaterEventsDue(tx, eventId);
         });
     }
 
     /** Schedules a retry, unless the event has been taken again or delivered since. */
     public void retryLater(DeliveryTry failed, String error, Duration delay) {
-        transactions.write(sql -> sql.update(OUTBOX_EVENTS)
+        transactions.write(tx -> tx.update(OUTBOX_EVENTS)
                 .set(OUTBOX_EVENTS.NEXT_TRY_AT, DatabaseClock.nowPlus(delay))
                 .set(OUTBOX_EVENTS.LAST_ERROR, error)
                 .where(isLatestTryOfPendingEvent(failed))
@@ -86,14 +86,14 @@ public final class EventOutbox {
      * undeliverable event does not block the rest.
      */
     public void markUndeliverable(DeliveryTry failed, String error) {
-        transactions.write(sql -> {
-            int markedRows = sql.update(OUTBOX_EVENTS)
+        transactions.write(tx -> {
+            int markedRows = tx.update(OUTBOX_EVENTS)
                     .set(OUTBOX_EVENTS.DEAD_AT, DatabaseClock.NOW)
                     .setNull(OUTBOX_EVENTS.NEXT_TRY_AT)
                     .set(OUTBOX_EVENTS.LAST_ERROR, error)
                     .where(isLatestTryOfPendingEvent(failed))
                     .execute();
-            return markedRows == 0 ? 0 : makeLaterEventsDue(sql, failed.eventId());
+            return markedRows == 0 ? 0 : makeLaterEventsDue(tx, failed.eventId());
         });
     }
 
@@ -102,7 +102,7 @@ public final class EventOutbox {
         int all = 0;
         int page;
         do {
-            page = transactions.write(sql -> sql.deleteFrom(OUTBOX_EVENTS)
+            page = transactions.write(tx -> tx.deleteFrom(OUTBOX_EVENTS)
                     .where(OUTBOX_EVENTS.CREATED_AT.lt(DatabaseClock.nowPlus(age.negated())))
                     .orderBy(OUTBOX_EVENTS.CREATED_AT)
                     .limit(ROWS_PER_PRUNE)
@@ -113,10 +113,10 @@ public final class EventOutbox {
     }
 
     // Makes all the refund's untried events due; takePage() then takes the oldest and postpones the rest.
-    private static int makeLaterEventsDue(DSLContext sql, String eventId) {
+    private static int makeLaterEventsDue(Tx tx, String eventId) {
         OutboxEvents finished = OUTBOX_EVENTS.as("over_now");
         OutboxEvents later = OUTBOX_EVENTS.as("behind");
-        return sql.update(finished.join(later).on(later.JOB_ID.eq(finished.JOB_ID)))
+        return tx.update(finished.join(later).on(later.JOB_ID.eq(finished.JOB_ID)))
                 .set(later.NEXT_TRY_AT, DatabaseClock.NOW)
                 .where(finished.EVENT_ID.eq(eventId))
                 .and(later.NEXT_TRY_AT.isNotNull())
@@ -136,8 +136,8 @@ public final class EventOutbox {
      * Reads one page of due events. Takes each event that is next in line for its refund, and postpones the others. Returns an empty
      * Optional if no event is due, and an empty list if all due events were postponed.
      */
-    private static Optional<List<OutgoingEvent>> takePage(DSLContext sql, Caller caller, int atMost, Duration lease) {
-        List<OutboxEventsRecord> due = sql.selectFrom(OUTBOX_EVENTS.forceIndex("ix_outbox_events_callers_due"))
+    private static Optional<List<OutgoingEvent>> takePage(Tx tx, Caller caller, int atMost, Duration lease) {
+        List<OutboxEventsRecord> due = tx.selectFrom(OUTBOX_EVENTS.forceIndex("ix_outbox_events_callers_due"))
                 .where(OUTBOX_EVENTS.CALLER.eq(caller.value()), OUTBOX_EVENTS.NEXT_TRY_AT.le(DatabaseClock.NOW))
                 .orderBy(OUTBOX_EVENTS.NEXT_TRY_AT, OUTBOX_EVENTS.ID)
                 .limit(atMost)
@@ -147,19 +147,19 @@ public final class EventOutbox {
         if (due.isEmpty()) {
             return Optional.empty();
         }
-        Instant now = DatabaseClock.read(sql);
+        Instant now = DatabaseClock.read(tx);
         Instant leaseEnd = now.plus(lease);
-        Map<Long, Instant> blocked = blockedUntil(sql, due);
+        Map<Long, Instant> blocked = blockedUntil(tx, due);
         // An event must wait for earlier events of its refund, so postpone it until their next try. It becomes due
         // sooner if they are delivered or marked as undeliverable.
-        blocked.forEach((id, until) -> sql.update(OUTBOX_EVENTS)
+        blocked.forEach((id, until) -> tx.update(OUTBOX_EVENTS)
                 .set(OUTBOX_EVENTS.NEXT_TRY_AT, until.isAfter(leaseEnd) ? until : leaseEnd)
                 .where(OUTBOX_EVENTS.ID.eq(id))
                 .execute());
         List<OutboxEventsRecord> taken = due.stream()
                 .filter(event -> !blocked.containsKey(event.getId()))
                 .toList();
-        sql.update(OUTBOX_EVENTS)
+        tx.update(OUTBOX_EVENTS)
                 .set(OUTBOX_EVENTS.TRIES, OUTBOX_EVENTS.TRIES.plus(1))
                 .set(OUTBOX_EVENTS.FIRST_TRIED_AT, DSL.coalesce(OUTBOX_EVENTS.FIRST_TRIED_AT, DatabaseClock.NOW))
                 .set(OUTBOX_EVENTS.NEXT_TRY_AT, leaseEnd)
@@ -173,9 +173,9 @@ public final class EventOutbox {
      * Finds the due events that must wait for an earlier event of the same refund, and maps each ID to that earlier event's next try. This
      * needs no locks. A transaction that finishes the earlier event waits for our locks on the due events, and then makes them due again.
      */
-    private static Map<Long, Instant> blockedUntil(DSLContext sql, List<OutboxEventsRecord> due) {
+    private static Map<Long, Instant> blockedUntil(Tx tx, List<OutboxEventsRecord> due) {
         OutboxEvents earlier = OUTBOX_EVENTS.as("earlier");
-        return sql.select(OUTBOX_EVENTS.ID, DSL.max(earlier.NEXT_TRY_AT))
+        return tx.select(OUTBOX_EVENTS.ID, DSL.max(earlier.NEXT_TRY_AT))
                 .from(OUTBOX_EVENTS)
                 .straightJoin(earlier.forceIndex("ix_outbox_events_job"))
                 .on(earlier.JOB_ID.eq(OUTBOX_EVENTS.JOB_ID), earlier.ID.lt(OUTBOX_EVENTS.ID))

@@ -1,4 +1,5 @@
 package dev.refundfence.engine.books.outbox;
+import dev.refundfence.engine.db.Tx;
 
 import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.core.Money;
@@ -9,7 +10,6 @@ import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.types.OutflowState;
 import java.time.Instant;
 import java.util.UUID;
-import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -27,14 +27,14 @@ public final class OutboxWriter {
      * @param refundableMinor the refundable balance; null unless the request was rejected for exceeding it
      */
     public static void publish(
-            DSLContext sql,
+            Tx tx,
             String type,
             RefundJobsRecord row,
             @Nullable String secondPaymentId,
             @Nullable Money moved,
             @Nullable Long refundableMinor) {
         insert(
-                sql,
+                tx,
                 row.getCaller(),
                 row.getId(),
                 type,
@@ -47,7 +47,7 @@ public final class OutboxWriter {
      * order. These events use the negated outflow ID as their {@code job_id}, so that it cannot collide with a refund's ID.
      */
     public static void publish(
-            DSLContext sql,
+            Tx tx,
             String type,
             OutflowsRecord row,
             @Nullable String secondPaymentId,
@@ -67,7 +67,7 @@ public final class OutboxWriter {
         money.put("created_at", isoTimeOrNull(row.getCountedAt()));
         money.put("updated_at", isoTimeOrNull(now));
         insert(
-                sql,
+                tx,
                 row.getCaller(),
                 -row.getId(),
                 type,
@@ -76,11 +76,11 @@ public final class OutboxWriter {
     }
 
     /** All events about batches have the {@code job_id} 0, so each caller receives them in the order of writing. */
-    public static void publishBatch(DSLContext sql, String type, String caller, ObjectNode batch, Instant now) {
-        insert(sql, caller, 0, type, batch.toString(), now);
+    public static void publishBatch(Tx tx, String type, String caller, ObjectNode batch, Instant now) {
+        insert(tx, caller, 0, type, batch.toString(), now);
     }
 
-    private static void insert(DSLContext sql, String caller, long jobId, String type, String payload, Instant at) {
+    private static void insert(Tx tx, String caller, long jobId, String type, String payload, Instant at) {
         var event = new OutboxEventsRecord();
         event.setEventId(UUID.randomUUID().toString());
         event.setCaller(caller);
@@ -88,7 +88,7 @@ public final class OutboxWriter {
         event.setType(type);
         event.setPayload(payload);
         event.setCreatedAt(at);
-        sql.executeInsert(event);
+        tx.executeInsert(event);
     }
 
     // Null fields are omitted. Reason and metadata are left out, because they may hold personal data.

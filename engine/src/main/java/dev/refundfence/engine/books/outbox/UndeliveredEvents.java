@@ -72,19 +72,19 @@ public final class UndeliveredEvents {
      * @return the number of events that were rescheduled
      */
     public int retryUndeliverable(List<String> eventIds, String operator, String reason) {
-        return transactions.write(sql -> {
-            List<OutboxEventsRecord> dead = sql.selectFrom(OUTBOX_EVENTS)
+        return transactions.write(tx -> {
+            List<OutboxEventsRecord> dead = tx.selectFrom(OUTBOX_EVENTS)
                     .where(OUTBOX_EVENTS.EVENT_ID.in(eventIds), OUTBOX_EVENTS.DEAD_AT.isNotNull())
                     .forUpdate()
                     .fetch();
-            Instant now = DatabaseClock.read(sql);
+            Instant now = DatabaseClock.read(tx);
             for (OutboxEventsRecord event : dead) {
                 // Null for an event about a batch, an external refund, a chargeback or a manual payout.
-                ActionTarget refund = sql.fetchOptional(REFUND_JOBS, REFUND_JOBS.ID.eq(event.getJobId()))
+                ActionTarget refund = tx.fetchOptional(REFUND_JOBS, REFUND_JOBS.ID.eq(event.getJobId()))
                         .map(ActionTarget::refund)
                         .orElse(null);
                 OperatorActions.record(
-                        sql,
+                        tx,
                         new Action(operator, Kind.REDRIVE, refund, event.getType() + " " + event.getEventId(), reason));
                 event.setDeadAt(null);
                 event.setNextTryAt(now);
@@ -98,7 +98,7 @@ public final class UndeliveredEvents {
 
     private List<UndeliveredEvent> page(Field<Instant> sortTime, @Nullable PageCursor after, int limit) {
         Condition afterCursor = PageCursor.newerThan(after, sortTime, OUTBOX_EVENTS.ID);
-        return transactions.read(sql -> sql.select(OUTBOX_EVENTS.fields())
+        return transactions.read(tx -> tx.select(OUTBOX_EVENTS.fields())
                 .select(OUTBOX_EVENTS.CREATED_AT.as("happened_at"))
                 .select(DSL.coalesce(REFUND_JOBS.OPERATION_KEY, OUTFLOWS.REFERENCE, DSL.inline(""))
                         .as("operation_key"))

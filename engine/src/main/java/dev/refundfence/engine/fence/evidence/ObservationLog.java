@@ -1,4 +1,5 @@
 package dev.refundfence.engine.fence.evidence;
+import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.OBSERVATION_MATCHES;
 import static dev.refundfence.engine.schema.Tables.PROVIDER_OBSERVATIONS;
@@ -13,7 +14,6 @@ import dev.refundfence.provider.ProviderOutcome.Declined;
 import dev.refundfence.provider.Response;
 import java.util.List;
 import org.jooq.Condition;
-import org.jooq.DSLContext;
 import org.jooq.Record1;
 import org.jooq.Record2;
 import org.jooq.Select;
@@ -58,7 +58,7 @@ public final class ObservationLog {
      * @param dedupKey identifies the observation among those of its provider, so a repeated report must have the same value
      */
     public static long append(
-            DSLContext sql,
+            Tx tx,
             Origin origin,
             String dedupKey,
             RefundReference about,
@@ -67,7 +67,7 @@ public final class ObservationLog {
         Money amount = response.amount();
         Declined declined = outcome instanceof Declined decline ? decline : null;
 
-        return sql.insertInto(PROVIDER_OBSERVATIONS)
+        return tx.insertInto(PROVIDER_OBSERVATIONS)
                 .set(PROVIDER_OBSERVATIONS.PROVIDER, origin.provider())
                 .set(PROVIDER_OBSERVATIONS.PROVIDER_ACCOUNT, origin.account())
                 .set(PROVIDER_OBSERVATIONS.DEDUP_KEY, dedupKey)

@@ -1,4 +1,6 @@
 package dev.refundfence.engine.books.outbox;
+import dev.refundfence.engine.types.Policy;
+import dev.refundfence.engine.Engine;
 
 import static dev.refundfence.engine.schema.Tables.OUTBOX_EVENTS;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -43,7 +45,7 @@ class OutboxTest {
         store.close();
     }
 
-    private final EventOutbox outbox = new EventOutbox(store.transactions);
+    private final EventOutbox outbox = store.engine.eventOutbox;
 
     @BeforeEach
     void emptyOutbox() {
@@ -139,7 +141,7 @@ class OutboxTest {
         outbox.markUndeliverable(tryOf(accepted), "HTTP 500");
         OutgoingEvent succeeded = takeSingleEvent();
         assertThat(succeeded.type()).isEqualTo("refund.succeeded");
-        UndeliveredEvents undelivered = new UndeliveredEvents(store.transactions);
+        UndeliveredEvents undelivered = store.engine.undeliveredEvents;
         assertThat(undelivered.undeliverable(null, 10))
                 .singleElement()
                 .satisfies(dead -> assertThat(dead.lastError()).isEqualTo("HTTP 500"));
@@ -182,10 +184,10 @@ class OutboxTest {
         insertTenThousandEvents(dueIn);
         store.accepted();
         try (HikariDataSource one = Databases.pool(store.login(), "one", 1)) {
-            Transactions session = new Transactions(one);
-            Rows counters = new Rows(session);
+            Engine session = StoreFixture.engineOn(one);
+Rows counters = new Rows(session.transactions);
             long before = counters.rowsRead();
-            assertThat(new EventOutbox(session).takeDue(StoreFixture.SHOP, 20, LEASE))
+            assertThat(session.eventOutbox.takeDue(StoreFixture.SHOP, 20, LEASE))
                     .isNotEmpty();
             assertThat(counters.rowsRead() - before).isLessThan(500);
         }

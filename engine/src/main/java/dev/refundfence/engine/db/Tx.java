@@ -1,0 +1,102 @@
+package dev.refundfence.engine.db;
+import java.util.stream.Stream;
+import dev.refundfence.engine.types.Policy;
+import java.util.List;
+import java.util.ArrayList;
+
+import java.sql.Connection;
+import org.jooq.SQLDialect;
+import org.jooq.conf.Settings;
+import org.jooq.impl.DefaultDSLContext;
+
+/**
+ * One open transaction. It runs jOOQ statements, knows which payments it has locked, and does everything that belongs to a
+ * {@linkplain #commit(Runnable) commit}. {@link Transactions} opens it. Not thread-safe.
+ */
+@SuppressWarnings("serial") // jOOQ's contexts are serializable, but a transaction is never serialized.
+public final class Tx extends DefaultDSLContext {
+
+    /** A payment that a transaction has locked. {@code LockedPayment} is the only implementation. */
+    public interface PaymentLock {
+
+        /** Writes the payment's balance and cases, as they follow from its refunds and outflows. */
+        void recount();
+    }
+
+    /** What a change to a payment does to its refunds. {@code Engine} supplies this, because payments do not depend on refunds. */
+    public interface PaymentEffects {
+
+        /** Holds, releases or brings forward the payment's waiting refunds. */
+        void reevaluateWaitingRefunds(PaymentLock payment);
+    }
+
+    private final Transactions owner;
+    private final List<PaymentLock> lockedPayments = new ArrayList<>();
+    private final List<Runnable> afterCommit = new ArrayList<>();
+    private final List<Runnable> afterRollback = new ArrayList<>();
+    private boolean holdsAnyLock;
+
+    Tx(Connection connection, Settings settings, Transactions owner) {
+        super(connection, SQLDialect.MYSQL, settings);
+        this.owner = owner;
+    }
+
+    /** Everything that a commit does, in order. If a step before {@code commitAndRelease} throws, the transaction is rolled back. */
+    void commit(Runnable commitAndRelease) {
+        // By index, because these steps can lock another payment.
+        for (int i = 0; i < lockedPayments.size(); i++) {
+            PaymentLock payment = lockedPayments.get(i);
+            payment.recount();
+            owner.paymentEffects().reevaluateWaitingRefunds(payment);
+        }
+        PausePoint.BEFORE_COMMIT.reach();
+        commitAndRelease.run();
+        owner.countCommit();
+        PausePoint.COMMITTED.reach();
+        afterCommit.forEach(Runnable::run);
+    }
+
+    void rolledBack() {
+        afterRollback.forEach(Runnable::run);
+    }
+
+    public Policy policy() {
+        return owner.policy();
+    }
+
+    /** See {@link Transactions#recentCommits}. */
+    public RecentCommits recentCommits() {
+        return owner.recentCommits();
+    }
+
+    /** Call this before taking a row lock. Returns true for the transaction's first lock. It must not wait for a payment after that. */
+    public boolean noteLockAndMayWait() {
+        boolean isFirstLock = !holdsAnyLock;
+        holdsAnyLock = true;
+        return isFirstLock;
+    }
+
+    /** Notes a payment that this transaction has just locked. */
+    public void addLockedPayment(PaymentLock payment) {
+        lockedPayments.add(payment);
+    }
+
+    /** The payments that this transaction has locked so far, in that order. */
+    public Stream<PaymentLock> lockedPayments() {
+        return lockedPayments.stream();
+    }
+
+    /** Runs {@code action} once the commit is confirmed, and not otherwise. The action must not throw. */
+    public void afterCommit(Runnable action) {
+        afterCommit.add(action);
+    }
+
+    /** Runs {@code action} if the transaction ends without a confirmed commit. The action must not throw. */
+    public void afterRollback(Runnable action) {
+        afterRollback.add(action);
+    }
+
+    public void reportAfterCommit(MetricEvent event) {
+        afterCommit(() -> owner.report(event));
+    }
+}
