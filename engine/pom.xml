@@ -221,11 +221,11 @@
             <configuration>
               <includes>
                 <include>dev/refundfence/engine/*.class</include>
-                <include>dev/refundfence/engine/calls/Worker.class</include>
-                <include>dev/refundfence/engine/calls/ScriptedGateway*.class</include>
-                <include>dev/refundfence/engine/calls/WithoutTemporal*.class</include>
+                <include>dev/refundfence/engine/worker/Worker.class</include>
+                <include>dev/refundfence/engine/worker/ScriptedGateway*.class</include>
+                <include>dev/refundfence/engine/worker/WithoutTemporal*.class</include>
                 <include>dev/refundfence/engine/contracts/*.class</include>
-                <include>dev/refundfence/engine/fence/ClosingSteps.class</include>
+                <include>dev/refundfence/engine/worker/ClosingSteps.class</include>
                 <include>dev/refundfence/engine/review/ProposalDetails.class</include>
                 <include>dev/refundfence/engine/review/ReviewFixture.class</include>
               </includes>

@@ -2,10 +2,10 @@ package dev.refundfence.activity;
 
 import dev.refundfence.core.NextAction;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.engine.calls.WorkerSteps;
 import dev.refundfence.engine.dispatch.Admissions;
 import dev.refundfence.engine.dispatch.PermitBalances;
-import dev.refundfence.engine.fence.Claims;
+import dev.refundfence.engine.worker.Claims;
+import dev.refundfence.engine.worker.WorkerSteps;
 import dev.refundfence.refund.CallReport;
 import dev.refundfence.refund.CallReport.Verdict;
 import dev.refundfence.refund.ClaimResult;

@@ -7,7 +7,6 @@ import dev.refundfence.core.Caller;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.StoreFixture;
-import dev.refundfence.engine.batch.Withdrawals;
 import dev.refundfence.workflow.contract.TaskQueues;
 import dev.refundfence.workflow.contract.WorkflowIds;
 import io.grpc.CallOptions;

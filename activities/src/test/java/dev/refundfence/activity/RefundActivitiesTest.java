@@ -1,6 +1,4 @@
 package dev.refundfence.activity;
-import dev.refundfence.engine.types.Policy;
-import dev.refundfence.engine.Engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -9,16 +7,14 @@ import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
+import dev.refundfence.engine.Engine;
 import dev.refundfence.engine.LossyDataSource;
 import dev.refundfence.engine.StoreFixture;
-import dev.refundfence.engine.batch.Withdrawals;
-import dev.refundfence.engine.calls.ScriptedGateway;
-import dev.refundfence.engine.calls.Worker;
-import dev.refundfence.engine.db.Transactions;
-import dev.refundfence.engine.dispatch.PermitBalances;
 import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.AuditInfo;
-import dev.refundfence.engine.fence.evidence.OutcomeColumns;
+import dev.refundfence.engine.refund.OutcomeColumns;
 import dev.refundfence.engine.types.OutcomeKind;
+import dev.refundfence.engine.worker.ScriptedGateway;
+import dev.refundfence.engine.worker.Worker;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.provider.Response;
 import dev.refundfence.refund.CallReport.Verdict;
@@ -65,7 +61,12 @@ class RefundActivitiesTest {
         var worker = new Worker(database.dataSource(), provider);
         Engine engine = worker.engine;
         activities = temporal.start(new RefundActivitiesImpl(
-                WorkflowRequestsTest.requests(engine, true), new WorkflowCancels(engine.withdrawals), engine.claims, engine.admissions, worker.balances, engine.workerSteps,
+                WorkflowRequestsTest.requests(engine, true),
+                new WorkflowCancels(engine.withdrawals),
+                engine.claims,
+                engine.admissions,
+                worker.balances,
+                engine.workerSteps,
                 key -> "/desk/" + key));
     }
 

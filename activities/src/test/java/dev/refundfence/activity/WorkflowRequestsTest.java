@@ -1,14 +1,9 @@
 package dev.refundfence.activity;
-import dev.refundfence.engine.Engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.engine.Engine;
 import dev.refundfence.engine.StoreFixture;
-import dev.refundfence.engine.books.Payments;
-import dev.refundfence.engine.calls.Providers;
-import dev.refundfence.engine.db.Transactions;
-import dev.refundfence.engine.intake.RefundRequests;
-import dev.refundfence.engine.intake.Registrations;
 import dev.refundfence.engine.intake.RejectedRequests;
 import dev.refundfence.refund.IntakeResult;
 import dev.refundfence.refund.RejectionCode;
@@ -47,7 +42,8 @@ class WorkflowRequestsTest {
     static WorkflowRequests requests(Engine engine, boolean trustsNamespace) {
         return new WorkflowRequests(
                 new RequestVerifier(Map.of("shop", List.of(OLD_SECRET, NEW_SECRET)), trustsNamespace),
-                engine.refundRequests, engine.rejectedRequests);
+                engine.refundRequests,
+                engine.rejectedRequests);
     }
 
     @Test

@@ -1,84 +1,87 @@
 package dev.refundfence.engine;
-import dev.refundfence.engine.intake.WorkflowStart;
-import dev.refundfence.engine.calls.WorkerSteps;
-import dev.refundfence.engine.report.WorkList;
-import dev.refundfence.engine.batch.Withdrawals;
-import dev.refundfence.engine.inbox.WebhookInbox;
-import dev.refundfence.engine.fence.WakeUps;
-import dev.refundfence.engine.books.outbox.UndeliveredEvents;
-import dev.refundfence.engine.dispatch.UnansweredSends;
-import dev.refundfence.engine.db.Transactions;
-import dev.refundfence.engine.settlement.Statements;
-import dev.refundfence.engine.report.Stalls;
-import dev.refundfence.engine.dispatch.StallCause;
-import dev.refundfence.engine.intake.SingleOperatorLimits;
-import dev.refundfence.engine.settlement.SettlementFiles;
-import java.util.Set;
-import dev.refundfence.engine.review.Reviews;
-import dev.refundfence.engine.review.Resolutions;
-import dev.refundfence.engine.intake.RejectedRequests;
-import dev.refundfence.engine.intake.Registrations;
-import dev.refundfence.engine.report.RefundSearch;
-import dev.refundfence.engine.intake.RefundRequests;
-import dev.refundfence.engine.report.RefundQueries;
-import dev.refundfence.engine.intake.RefundIntake;
-import dev.refundfence.engine.recovery.Recovery;
-import dev.refundfence.engine.report.QueuePositions;
-import dev.refundfence.engine.calls.Providers;
-import dev.refundfence.engine.dispatch.ProviderControls;
-import dev.refundfence.engine.calls.ProviderCall;
-import dev.refundfence.engine.types.Policy;
-import dev.refundfence.engine.report.PersonalDataEraser;
-import dev.refundfence.engine.dispatch.PermitBalances;
-import dev.refundfence.engine.batch.PendingUploads;
-import dev.refundfence.engine.books.Payments;
-import dev.refundfence.engine.books.PaymentReads;
-import dev.refundfence.engine.calls.PaymentReader;
-import dev.refundfence.engine.dispatch.PaymentReadQuota;
-import dev.refundfence.engine.report.PaymentQueries;
-import dev.refundfence.engine.intake.PaymentPreviews;
-import dev.refundfence.engine.intake.PaymentIntake;
-import dev.refundfence.engine.inbox.OutflowLookups;
-import dev.refundfence.engine.calls.OutflowCalls;
-import dev.refundfence.engine.report.OutcomeFeed;
-import dev.refundfence.engine.inbox.OrphanMatcher;
-import dev.refundfence.engine.review.OperatorPermissions;
-import dev.refundfence.engine.db.OperatorActions;
-import dev.refundfence.engine.fence.OpenRefunds;
-import dev.refundfence.engine.settlement.OpenDifferences;
-import org.jspecify.annotations.Nullable;
-import dev.refundfence.engine.db.MetricEvent;
-import dev.refundfence.engine.fence.LowBalances;
-import java.util.function.LongSupplier;
-import java.util.List;
-import dev.refundfence.engine.batch.LineSearch;
-import java.util.function.Function;
-import dev.refundfence.engine.fence.FencedWrites;
-import dev.refundfence.engine.fence.FencedCalls;
-import dev.refundfence.engine.inbox.EvidenceInbox;
-import dev.refundfence.engine.books.outbox.EventOutbox;
-import java.time.Duration;
-import dev.refundfence.engine.inbox.DisputeInbox;
-import javax.sql.DataSource;
-import dev.refundfence.engine.recovery.DataLossDetector;
-import dev.refundfence.engine.report.DailyRefundTotals;
-import dev.refundfence.engine.intake.DailyLimits;
-import java.util.function.Consumer;
-import dev.refundfence.engine.fence.Claims;
-import dev.refundfence.engine.report.ChatNotificationState;
-import dev.refundfence.engine.intake.Cancellations;
-import java.util.function.BooleanSupplier;
-import dev.refundfence.engine.batch.Batches;
-import dev.refundfence.engine.batch.BatchUploads;
-import dev.refundfence.engine.batch.BatchRunner;
-import dev.refundfence.engine.batch.BatchReports;
-import dev.refundfence.engine.batch.BatchProviders;
-import dev.refundfence.engine.report.BacklogCounts;
-import dev.refundfence.engine.report.AuditLog;
-import dev.refundfence.engine.dispatch.Admissions;
 
+import dev.refundfence.engine.batch.BatchProviders;
+import dev.refundfence.engine.batch.BatchReports;
+import dev.refundfence.engine.batch.BatchRunner;
+import dev.refundfence.engine.batch.BatchUploads;
+import dev.refundfence.engine.batch.Batches;
+import dev.refundfence.engine.batch.LineSearch;
+import dev.refundfence.engine.batch.PendingUploads;
+import dev.refundfence.engine.batch.Withdrawals;
+import dev.refundfence.engine.books.LockedPayment;
+import dev.refundfence.engine.books.PaymentReads;
+import dev.refundfence.engine.books.Payments;
+import dev.refundfence.engine.books.outbox.EventOutbox;
+import dev.refundfence.engine.books.outbox.UndeliveredEvents;
+import dev.refundfence.engine.db.MetricEvent;
+import dev.refundfence.engine.db.OperatorActions;
+import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.db.Tx;
+import dev.refundfence.engine.dispatch.Admissions;
+import dev.refundfence.engine.dispatch.LowBalances;
+import dev.refundfence.engine.dispatch.PaymentReadQuota;
+import dev.refundfence.engine.dispatch.PermitBalances;
+import dev.refundfence.engine.dispatch.ProviderControls;
+import dev.refundfence.engine.dispatch.StallCause;
+import dev.refundfence.engine.dispatch.UnansweredSends;
+import dev.refundfence.engine.evidence.DisputeInbox;
+import dev.refundfence.engine.evidence.EvidenceInbox;
+import dev.refundfence.engine.evidence.OrphanMatcher;
+import dev.refundfence.engine.evidence.OutflowLookups;
+import dev.refundfence.engine.evidence.WebhookInbox;
+import dev.refundfence.engine.intake.Cancellations;
+import dev.refundfence.engine.intake.DailyLimits;
+import dev.refundfence.engine.intake.PaymentIntake;
+import dev.refundfence.engine.intake.PaymentPreviews;
+import dev.refundfence.engine.intake.RefundIntake;
+import dev.refundfence.engine.intake.RefundRequests;
+import dev.refundfence.engine.intake.Registrations;
+import dev.refundfence.engine.intake.RejectedRequests;
+import dev.refundfence.engine.intake.SingleOperatorLimits;
+import dev.refundfence.engine.intake.WorkflowStart;
+import dev.refundfence.engine.recovery.DataLossDetector;
+import dev.refundfence.engine.recovery.Recovery;
+import dev.refundfence.engine.refund.SeenAmounts;
+import dev.refundfence.engine.refund.WakeUps;
+import dev.refundfence.engine.report.AuditLog;
+import dev.refundfence.engine.report.BacklogCounts;
+import dev.refundfence.engine.report.ChatNotificationState;
+import dev.refundfence.engine.report.DailyRefundTotals;
+import dev.refundfence.engine.report.OutcomeFeed;
+import dev.refundfence.engine.report.PaymentQueries;
+import dev.refundfence.engine.report.PersonalDataEraser;
+import dev.refundfence.engine.report.QueuePositions;
+import dev.refundfence.engine.report.RefundQueries;
+import dev.refundfence.engine.report.RefundSearch;
+import dev.refundfence.engine.report.Stalls;
+import dev.refundfence.engine.report.WorkList;
+import dev.refundfence.engine.review.OperatorPermissions;
+import dev.refundfence.engine.review.Resolutions;
+import dev.refundfence.engine.review.Reviews;
+import dev.refundfence.engine.settlement.OpenDifferences;
+import dev.refundfence.engine.settlement.SettlementFiles;
+import dev.refundfence.engine.settlement.Statements;
+import dev.refundfence.engine.types.Policy;
+import dev.refundfence.engine.worker.Claims;
+import dev.refundfence.engine.worker.FencedCalls;
+import dev.refundfence.engine.worker.FencedWrites;
+import dev.refundfence.engine.worker.OpenRefunds;
+import dev.refundfence.engine.worker.OutflowCalls;
+import dev.refundfence.engine.worker.PaymentReader;
+import dev.refundfence.engine.worker.ProviderCall;
+import dev.refundfence.engine.worker.Providers;
+import dev.refundfence.engine.worker.WorkerSteps;
 import dev.refundfence.refund.ValidRefundRequest;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Creates the engine's services, and connects them. The application, the demo, the simulator and the tests all use this one wiring.
@@ -175,38 +178,71 @@ public final class Engine {
         paymentReads = new PaymentReads(transactions, settings.lease);
 
         providerControls = new ProviderControls(transactions);
-        admissions = new Admissions(transactions, providers, providerControls, settings.permitBalances, settings.admissionTimeout, dataLossDetector::hasLastCheckSucceeded);
+        admissions = new Admissions(
+                transactions,
+                providers,
+                providerControls,
+                settings.permitBalances,
+                settings.admissionTimeout,
+                dataLossDetector::hasLastCheckSucceeded);
         lowBalances = new LowBalances(transactions);
 
         claims = new Claims(transactions, providers, settings.workerName, settings.lease);
         fencedCalls = new FencedCalls(transactions, providers, settings.maxDelayAfterClaim);
         fencedWrites = new FencedWrites(transactions, settings.workerName, providers);
         paymentReader = new PaymentReader(providers, evidenceInbox);
-        providerCall = new ProviderCall(fencedCalls, providers, providerControls, evidenceInbox, paymentReader, settings.nanoClock, unansweredSends);
+        providerCall = new ProviderCall(
+                fencedCalls,
+                providers,
+                providerControls,
+                evidenceInbox,
+                paymentReader,
+                settings.nanoClock,
+                unansweredSends);
         workerSteps = new WorkerSteps(providerCall, fencedWrites);
         openRefunds = new OpenRefunds(transactions);
         outflowCalls = new OutflowCalls(outflowLookups, paymentReads, evidenceInbox, providers, paymentReader);
 
         dailyLimits = new DailyLimits(policy.dailyLimitsByCaller());
         var aloneLimits = new SingleOperatorLimits(policy.alonePerPayment(), policy.alonePerDay());
-        WorkflowStart workflowStart = settings.workflowStarter == null ? new WorkflowStart.Queued() : new WorkflowStart.AtOnce(admissions, settings.workflowStarter);
+        WorkflowStart workflowStart = settings.workflowStarter == null
+                ? new WorkflowStart.Queued()
+                : new WorkflowStart.AtOnce(admissions, settings.workflowStarter);
         paymentIntake = new PaymentIntake(transactions, payments);
-        registrations = new Registrations(transactions, providers, payments, paymentIntake, providerControls, paymentReader, new PaymentReadQuota(transactions), operatorActions);
-        refundIntake = new RefundIntake(transactions, providers, dailyLimits, policy.approvalAbove(), aloneLimits, workflowStart);
+        registrations = new Registrations(
+                transactions,
+                providers,
+                payments,
+                paymentIntake,
+                providerControls,
+                paymentReader,
+                new PaymentReadQuota(transactions),
+                operatorActions);
+        refundIntake = new RefundIntake(
+                transactions, providers, dailyLimits, policy.approvalAbove(), aloneLimits, workflowStart);
         refundRequests = new RefundRequests(refundIntake, payments, registrations);
         rejectedRequests = new RejectedRequests(transactions);
         cancellations = new Cancellations(transactions);
 
         operatorPermissions = new OperatorPermissions(settings.operatorRoles, aloneLimits);
-        resolutions = new Resolutions(transactions, providers, paymentReader::readBeforePaying, operatorPermissions, dailyLimits);
+        resolutions = new Resolutions(
+                transactions, providers, paymentReader::readBeforePaying, operatorPermissions, dailyLimits);
         reviews = new Reviews(transactions);
 
-        var batchProviders = new BatchProviders(new PaymentPreviews(registrations, settings.batchReads), providers, providerControls);
+        var batchProviders = new BatchProviders(
+                new PaymentPreviews(registrations, settings.batchReads), providers, providerControls);
         withdrawals = new Withdrawals(transactions, cancellations);
         pendingUploads = new PendingUploads(transactions);
         batchUploads = new BatchUploads(transactions);
         batches = new Batches(transactions, cancellations, operatorPermissions);
-        batchRunner = new BatchRunner(transactions, refundIntake, paymentIntake, cancellations, batchUploads, batchProviders, settings.batchLease);
+        batchRunner = new BatchRunner(
+                transactions,
+                refundIntake,
+                paymentIntake,
+                cancellations,
+                batchUploads,
+                batchProviders,
+                settings.batchLease);
         batchReports = new BatchReports(transactions, dailyLimits);
         lineSearch = new LineSearch(transactions);
 
@@ -239,7 +275,7 @@ public final class Engine {
     }
 
     private static Transactions transactions(DataSource database, Policy policy, Consumer<MetricEvent> metrics) {
-        return new Transactions(database, policy, new WakeUps(), metrics);
+        return new Transactions(database, policy, new PaymentEffects(), metrics);
     }
 
     /** The outage that keeps this instance from sending any refund; null if there is none. Does not block. */
@@ -248,6 +284,20 @@ public final class Engine {
             return StallCause.DATABASE_UNREACHABLE;
         }
         return isTemporalReachable.getAsBoolean() ? null : StallCause.TEMPORAL_UNREACHABLE;
+    }
+
+    /** Connects the packages {@code books} and {@code refund}, of which only the second may depend on the first. */
+    private static final class PaymentEffects implements Tx.PaymentEffects {
+
+        @Override
+        public void reevaluateWaitingRefunds(Tx.PaymentLock payment) {
+            WakeUps.reevaluate((LockedPayment) payment);
+        }
+
+        @Override
+        public void lowerSeenAmount(Tx tx, long refundId, long minor) {
+            SeenAmounts.lowerTo(tx, refundId, minor);
+        }
     }
 
     /** The settings of an engine, and what the surrounding program does for it. Each has a default. Not thread-safe. */

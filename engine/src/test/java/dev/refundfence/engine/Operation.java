@@ -1,16 +1,14 @@
 package dev.refundfence.engine;
 
-import static dev.refundfence.engine.fence.Claims.RateLimiter.UNLIMITED;
+import static dev.refundfence.engine.dispatch.RateLimiter.UNLIMITED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.books.Payment;
-import dev.refundfence.engine.fence.rules.CallResult;
-import dev.refundfence.engine.inbox.EvidenceInbox;
+import dev.refundfence.engine.refund.rules.CallResult;
 import dev.refundfence.engine.review.Resolutions;
-import dev.refundfence.engine.review.Reviews;
 import dev.refundfence.engine.review.rules.Proposal;
 import dev.refundfence.engine.review.rules.ResolutionResult;
 import dev.refundfence.engine.types.Resolution;
@@ -174,10 +172,7 @@ enum Operation {
     private static PreparedCall approve(StoreFixture store) {
         PreparedCall proposal = propose(store);
         long id = ((ResolutionResult.AwaitingApproval) proposal.run().apply(store)).id();
-        String effect = store.engine.reviews
-                .proposals(List.of(id))
-                .getFirst()
-                .effect();
+        String effect = store.engine.reviews.proposals(List.of(id)).getFirst().effect();
         return new PreparedCall(
                 proposal.jobId(),
                 fixture -> fixture.resolutions.approve(id, effect, "bob", Resolutions.DecisionMode.SINGLE));

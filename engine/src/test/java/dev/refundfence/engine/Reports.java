@@ -2,7 +2,6 @@ package dev.refundfence.engine;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.books.Origin;
-import dev.refundfence.engine.inbox.EvidenceInbox;
 import dev.refundfence.engine.types.ReportSource;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.ProviderEvent;
@@ -41,8 +40,7 @@ public final class Reports {
     public static void dispute(StoreFixture store, String paymentId, Dispute.Status status, long amountMinor) {
         var dispute = new Dispute(
                 "dp-" + paymentId, List.of("debit-" + paymentId), status, new Money(amountMinor, "EUR"), null);
-        store.engine.evidenceInbox
-                .store(webhooks(StoreFixture.LEDGER, StoreFixture.ACCOUNT, false), dispute);
+        store.engine.evidenceInbox.store(webhooks(StoreFixture.LEDGER, StoreFixture.ACCOUNT, false), dispute);
     }
 
     /** Stores a webhook. {@code providerKey} is our idempotency key, or null if the webhook does not include it. */

@@ -2,7 +2,7 @@ package dev.refundfence.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.engine.fence.FencedCalls;
+import dev.refundfence.engine.evidence.StoreOutcome;
 import dev.refundfence.engine.review.rules.ResolutionResult;
 import dev.refundfence.engine.types.BeginCallResult;
 import dev.refundfence.provider.StopReason;
@@ -23,7 +23,7 @@ public final class ResultCode {
             case BeginCallResult.AlreadySent copy -> "already_sent";
             case BeginCallResult.Rejected rejected -> rejected.reason().word();
             case ResolutionResult.Applied applied when applied.alreadyApplied() -> "already_applied";
-            case FencedCalls.StoreOutcome stored -> stored.name().toLowerCase(Locale.ROOT);
+            case StoreOutcome stored -> stored.name().toLowerCase(Locale.ROOT);
             default ->
                 result.getClass()
                         .getSimpleName()

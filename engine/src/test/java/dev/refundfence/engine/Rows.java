@@ -12,10 +12,10 @@ import static dev.refundfence.engine.schema.Tables.UNREAD_EVIDENCE;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.Transactions;
-import dev.refundfence.engine.fence.Jobs;
-import dev.refundfence.engine.fence.LockedRefund;
-import dev.refundfence.engine.fence.RefundHistory;
-import dev.refundfence.engine.fence.rules.Observation;
+import dev.refundfence.engine.refund.Jobs;
+import dev.refundfence.engine.refund.LockedRefund;
+import dev.refundfence.engine.refund.RefundHistory;
+import dev.refundfence.engine.refund.rules.Observation;
 import dev.refundfence.engine.schema.tables.records.OutflowsRecord;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import dev.refundfence.engine.schema.tables.records.RefundAttemptsRecord;
@@ -49,7 +49,7 @@ public final class Rows {
 
     /** Cached, so that a test that pauses a step at its first transaction does not pause at this query. */
     public RefundKey key(long jobId) {
-        return keys.computeIfAbsent(jobId, id -> Jobs.key(job(id)));
+        return keys.computeIfAbsent(jobId, id -> Jobs.toRefund(job(id)).key());
     }
 
     void remember(long jobId, RefundKey key) {
@@ -62,7 +62,7 @@ public final class Rows {
 
     public long jobId(RefundKey key) {
         return transactions.read(
-                sql -> Objects.requireNonNull(Jobs.find(sql, key)).getId());
+                sql -> Objects.requireNonNull(Jobs.find(sql, key)).id());
     }
 
     public PaymentsRecord paymentOf(long jobId) {

@@ -6,23 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.engine.books.outbox.EventOutbox;
-import dev.refundfence.engine.books.outbox.UndeliveredEvents;
 import dev.refundfence.engine.db.DatabaseChecks;
 import dev.refundfence.engine.db.PageCursor;
-import dev.refundfence.engine.db.Transactions;
-import dev.refundfence.engine.dispatch.PermitBalances;
-import dev.refundfence.engine.fence.LowBalances;
-import dev.refundfence.engine.fence.MetadataIndex;
-import dev.refundfence.engine.inbox.OrphanMatcher;
+import dev.refundfence.engine.refund.MetadataIndex;
 import dev.refundfence.engine.report.AuditLog;
 import dev.refundfence.engine.report.BacklogCounts;
-import dev.refundfence.engine.report.PaymentQueries;
-import dev.refundfence.engine.report.PersonalDataEraser;
 import dev.refundfence.engine.report.RefundFilter;
 import dev.refundfence.engine.report.RefundFilter.Ids;
-import dev.refundfence.engine.report.RefundQueries;
-import dev.refundfence.engine.report.RefundSearch;
 import dev.refundfence.engine.report.WorkList;
 import dev.refundfence.engine.review.Reviews;
 import dev.refundfence.provider.ProviderEvent;
@@ -95,8 +85,9 @@ class ScaleTest {
         store.asOwner("DELETE FROM provider_rate_limits");
         store.asOwner("INSERT IGNORE INTO metadata_index SELECT id, '%s', created_at FROM refund_jobs"
                 .formatted(MetadataIndex.hash("channel", "web")));
-        Engine engine = StoreFixture.started(counted.engineWith(settings -> settings.searchableMetadata(List.of("channel"))));
-Map<String, Runnable> all = new LinkedHashMap<>();
+        Engine engine =
+                StoreFixture.started(counted.engineWith(settings -> settings.searchableMetadata(List.of("channel"))));
+        Map<String, Runnable> all = new LinkedHashMap<>();
         all.putAll(deskPages(engine));
         all.putAll(apiLists(engine));
         all.putAll(periodicTasks(engine));
@@ -124,8 +115,7 @@ Map<String, Runnable> all = new LinkedHashMap<>();
         pages.put("a refund", () -> engine.refundQueries.details(key));
         pages.put("a payment", () -> engine.paymentQueries.details("shop", "unknown-a-7"));
         pages.put(
-                "audit log",
-                () -> engine.auditLog.page(new AuditLog.Filter(null, null, null, null, null), null, PAGE));
+                "audit log", () -> engine.auditLog.page(new AuditLog.Filter(null, null, null, null, null), null, PAGE));
         for (RefundFilter filter : List.of(
                 new RefundFilter("queued-a-7", Set.of(), null, null, null, false, null, null, Ids.ANY),
                 new RefundFilter("web", Set.of(), null, null, null, false, null, null, Ids.ANY),
@@ -160,8 +150,8 @@ Map<String, Runnable> all = new LinkedHashMap<>();
                         "provider", ofShop(Set.of(), "other", Ids.ANY),
                         "provider's id", ofShop(Set.of(), null, new Ids(null, "pending-a-7", null, null)),
                         "bank reference", ofShop(Set.of(), null, new Ids(null, null, "74", null)))
-                .forEach((name, filter) -> lists.put(
-                        "a caller's refunds: " + name, () -> engine.refundSearch.page(filter, null, PAGE)));
+                .forEach((name, filter) ->
+                        lists.put("a caller's refunds: " + name, () -> engine.refundSearch.page(filter, null, PAGE)));
         return lists;
     }
 
@@ -178,10 +168,7 @@ Map<String, Runnable> all = new LinkedHashMap<>();
         var inReview =
                 new RefundFilter(null, Set.of(RefundState.MANUAL_REVIEW), null, null, null, false, null, null, Ids.ANY);
         tasks.put("runs of reviews", () -> engine.refundSearch.page(inReview, null, PAGE));
-        tasks.put(
-                "dispatcher",
-                () -> engine.admissions
-                        .admitDueWork());
+        tasks.put("dispatcher", () -> engine.admissions.admitDueWork());
 
         tasks.put("event relay", () -> outbox.takeDue(SHOP, PAGE, Duration.ofHours(1)));
         tasks.put("expiry", engine.personalDataEraser::eraseNextExpired);
@@ -211,10 +198,9 @@ Map<String, Runnable> all = new LinkedHashMap<>();
 
     @Test
     void provider_calls_per_hour_can_be_counted_despite_a_large_backlog() {
-        assertThat(store.engine.backlogCounts
-                        .callsByHour().stream()
-                                .mapToInt(BacklogCounts.HourlyCalls::sent)
-                                .sum())
+        assertThat(store.engine.backlogCounts.callsByHour().stream()
+                        .mapToInt(BacklogCounts.HourlyCalls::sent)
+                        .sum())
                 .isGreaterThan(9_900);
     }
 

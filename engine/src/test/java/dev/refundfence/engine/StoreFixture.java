@@ -1,13 +1,6 @@
 package dev.refundfence.engine;
-import dev.refundfence.engine.db.Tx;
-import dev.refundfence.engine.calls.ScriptedGateway;
-import dev.refundfence.engine.calls.Providers;
-import dev.refundfence.provider.ProviderGateway;
-import dev.refundfence.engine.types.Policy;
-import javax.sql.DataSource;
-import java.util.function.UnaryOperator;
 
-import static dev.refundfence.engine.fence.Claims.RateLimiter.UNLIMITED;
+import static dev.refundfence.engine.dispatch.RateLimiter.UNLIMITED;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.core.Caller;
@@ -22,34 +15,31 @@ import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.db.DatabaseLogin;
 import dev.refundfence.engine.db.Databases;
 import dev.refundfence.engine.db.Transactions;
-import dev.refundfence.engine.dispatch.Admissions;
-import dev.refundfence.engine.dispatch.PermitBalances;
+import dev.refundfence.engine.db.Tx;
 import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.AuditInfo;
-import dev.refundfence.engine.fence.Claims;
-import dev.refundfence.engine.fence.ClosingSteps;
-import dev.refundfence.engine.fence.FencedCalls;
-import dev.refundfence.engine.fence.rules.CallResult;
-import dev.refundfence.engine.fence.rules.Decision;
-import dev.refundfence.engine.inbox.DisputeInbox;
-import dev.refundfence.engine.inbox.EvidenceInbox;
+import dev.refundfence.engine.evidence.DisputeInbox;
+import dev.refundfence.engine.evidence.EvidenceInbox;
+import dev.refundfence.engine.evidence.StoreOutcome;
 import dev.refundfence.engine.intake.Cancellations;
-import dev.refundfence.engine.intake.DailyLimits;
 import dev.refundfence.engine.intake.PaymentIntake;
 import dev.refundfence.engine.intake.RefundIntake;
-import dev.refundfence.engine.intake.SingleOperatorLimits;
-import dev.refundfence.engine.intake.WorkflowStart;
 import dev.refundfence.engine.migration.Schema;
-import dev.refundfence.engine.recovery.DataLossDetector;
-import dev.refundfence.engine.recovery.Recovery;
+import dev.refundfence.engine.refund.rules.CallResult;
+import dev.refundfence.engine.refund.rules.Decision;
 import dev.refundfence.engine.review.OperatorPermissions;
 import dev.refundfence.engine.review.Resolutions;
-import dev.refundfence.engine.review.Reviews;
 import dev.refundfence.engine.review.rules.Proposal;
 import dev.refundfence.engine.review.rules.ResolutionResult;
 import dev.refundfence.engine.review.rules.ReviewState;
 import dev.refundfence.engine.review.rules.Subject;
 import dev.refundfence.engine.types.BeginCallResult;
+import dev.refundfence.engine.types.Policy;
 import dev.refundfence.engine.types.Resolution;
+import dev.refundfence.engine.worker.Claims;
+import dev.refundfence.engine.worker.ClosingSteps;
+import dev.refundfence.engine.worker.FencedCalls;
+import dev.refundfence.engine.worker.Providers;
+import dev.refundfence.engine.worker.ScriptedGateway;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract;
@@ -62,6 +52,7 @@ import dev.refundfence.provider.ProviderContract.LookupWay;
 import dev.refundfence.provider.ProviderContract.Resend;
 import dev.refundfence.provider.ProviderContract.TimeLimits;
 import dev.refundfence.provider.ProviderEvent;
+import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderOutcome.Declined;
 import dev.refundfence.provider.ProviderOutcome.Succeeded;
@@ -83,8 +74,9 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import org.jooq.DSLContext;
+import javax.sql.DataSource;
 
 /**
  * A migrated schema, the engine's services on top of it, and shortcuts that bring a refund into a given state. The services connect as the
@@ -109,9 +101,11 @@ public final class StoreFixture implements AutoCloseable {
     private static final Set<OperatorPermissions.Role> BOTH_ROLES = Set.of(OperatorPermissions.Role.values());
 
     /** Operators may decide up to 1.00 EUR per payment without a second approval, so tests of the approval rules also cover that limit. */
-    public static final Policy POLICY = Policy.DEFAULT.withAloneLimits(Map.of("EUR", 100L), Map.of("EUR", Money.MAX_MINOR));
+    public static final Policy POLICY =
+            Policy.DEFAULT.withAloneLimits(Map.of("EUR", 100L), Map.of("EUR", Money.MAX_MINOR));
 
-public static final Function<String, Set<OperatorPermissions.Role>> STAFF = staff(Map.of("ann", BOTH_ROLES, "bob", BOTH_ROLES, "cleo", BOTH_ROLES));
+    public static final Function<String, Set<OperatorPermissions.Role>> STAFF =
+            staff(Map.of("ann", BOTH_ROLES, "bob", BOTH_ROLES, "cleo", BOTH_ROLES));
 
     static final int CONNECTIONS = 24;
 
@@ -122,7 +116,7 @@ public static final Function<String, Set<OperatorPermissions.Role>> STAFF = staf
     public final SchemaAccess access;
     public final HikariDataSource pool;
     public final Engine engine;
-public final Transactions transactions;
+    public final Transactions transactions;
     public final Rows rows;
     public final Payments payments;
     public final PaymentIntake paymentIntake;
@@ -140,66 +134,72 @@ public final Transactions transactions;
         this.pool = pool;
         close = pool::close;
         engine = engine(new ScriptedGateway());
-transactions = engine.transactions;
-rows = new Rows(transactions);
-payments = engine.payments;
-paymentIntake = engine.paymentIntake;
-disputes = engine.disputeInbox;
-refundIntake = engine.refundIntake;
-claims = engine.claims;
-calls = engine.fencedCalls;
-writes = new ClosingSteps(engine.fencedWrites);
-cancels = engine.cancellations;
-resolutions = engine.resolutions;
-}
+        transactions = engine.transactions;
+        rows = new Rows(transactions);
+        payments = engine.payments;
+        paymentIntake = engine.paymentIntake;
+        disputes = engine.disputeInbox;
+        refundIntake = engine.refundIntake;
+        claims = engine.claims;
+        calls = engine.fencedCalls;
+        writes = new ClosingSteps(engine.fencedWrites);
+        cancels = engine.cancellations;
+        resolutions = engine.resolutions;
+    }
 
-/** The tests' settings for an engine whose only provider is {@link #LEDGER}. No time limit can run out on a slow machine. */
-public static Engine.Builder builder(DataSource database, ProviderGateway ledger) {
-return builder(database, new Providers(Map.of(LEDGER, ledger)));
-}
+    /** The tests' settings for an engine whose only provider is {@link #LEDGER}. No time limit can run out on a slow machine. */
+    public static Engine.Builder builder(DataSource database, ProviderGateway ledger) {
+        return builder(database, new Providers(Map.of(LEDGER, ledger)));
+    }
 
-public static Engine.Builder builder(DataSource database, Providers providers) {
-return Engine.builder(database, providers).policy(POLICY).operatorRoles(STAFF).workerName("worker-1").maxDelayAfterClaim(BEGIN_WITHIN).admissionTimeout(Duration.ofHours(1)).nanoClock(() -> 0);
-}
+    public static Engine.Builder builder(DataSource database, Providers providers) {
+        return Engine.builder(database, providers)
+                .policy(POLICY)
+                .operatorRoles(STAFF)
+                .workerName("worker-1")
+                .maxDelayAfterClaim(BEGIN_WITHIN)
+                .admissionTimeout(Duration.ofHours(1))
+                .nanoClock(() -> 0);
+    }
 
-/** An engine like {@link #engine} on other connections, which retries deadlocks as the application does. */
-public static Engine engineOn(DataSource database) {
-return builder(database, new ScriptedGateway()).build();
-}
+    /** An engine like {@link #engine} on other connections, which retries deadlocks as the application does. */
+    public static Engine engineOn(DataSource database) {
+        return builder(database, new ScriptedGateway()).build();
+    }
 
-/** Another instance on these tables, with this provider. */
-public Engine engine(ProviderGateway ledger) {
-return engine(ledger, settings -> settings);
-}
+    /** Another instance on these tables, with this provider. */
+    public Engine engine(ProviderGateway ledger) {
+        return engine(ledger, settings -> settings);
+    }
 
-public Engine engine(ProviderContract contract) {
-return engine(new ScriptedGateway(contract));
-}
+    public Engine engine(ProviderContract contract) {
+        return engine(new ScriptedGateway(contract));
+    }
 
-public Engine engine(Policy policy) {
-return engineWith(settings -> settings.policy(policy));
-}
+    public Engine engine(Policy policy) {
+        return engineWith(settings -> settings.policy(policy));
+    }
 
-public Engine engineWith(UnaryOperator<Engine.Builder> settings) {
-return engine(new ScriptedGateway(), settings);
-}
+    public Engine engineWith(UnaryOperator<Engine.Builder> settings) {
+        return engine(new ScriptedGateway(), settings);
+    }
 
-public Engine engine(ProviderGateway ledger, UnaryOperator<Engine.Builder> settings) {
-return engine(new Providers(Map.of(LEDGER, ledger)), settings);
-}
+    public Engine engine(ProviderGateway ledger, UnaryOperator<Engine.Builder> settings) {
+        return engine(new Providers(Map.of(LEDGER, ledger)), settings);
+    }
 
-/** Another instance on these tables. A deadlock fails its transaction, so that a test notices a wrong order of locks. */
-public Engine engine(Providers providers, UnaryOperator<Engine.Builder> settings) {
-Engine other = settings.apply(builder(pool, providers)).build();
-other.transactions.failOnDeadlock();
-return other;
-}
+    /** Another instance on these tables. A deadlock fails its transaction, so that a test notices a wrong order of locks. */
+    public Engine engine(Providers providers, UnaryOperator<Engine.Builder> settings) {
+        Engine other = settings.apply(builder(pool, providers)).build();
+        other.transactions.failOnDeadlock();
+        return other;
+    }
 
-/** Checks the database, as an instance does when it starts. Until then, an engine admits no sends and reports an outage. */
-public static Engine started(Engine engine) {
-engine.dataLossDetector.checkDatabase();
-return engine;
-}
+    /** Checks the database, as an instance does when it starts. Until then, an engine admits no sends and reports an outage. */
+    public static Engine started(Engine engine) {
+        engine.dataLossDetector.checkDatabase();
+        return engine;
+    }
 
     /**
      * Returns a fixture with empty tables. Its schema and pool are reused after {@link #close}, so a test that changes tables, privileges
@@ -234,14 +234,14 @@ return engine;
         return new StoreFixture(server, access, Databases.pool(proxy.through(login()), "line", 1));
     }
 
-
-
-/** Fixed roles. Operator names are matched ignoring case. */
-public static Function<String, Set<OperatorPermissions.Role>> staff(Map<String, Set<OperatorPermissions.Role>> roles) {
-return name -> roles.entrySet().stream().filter(entry -> entry.getKey().equalsIgnoreCase(name)).flatMap(entry -> entry.getValue().stream()).collect(Collectors.toSet());
-}
-
-
+    /** Fixed roles. Operator names are matched ignoring case. */
+    public static Function<String, Set<OperatorPermissions.Role>> staff(
+            Map<String, Set<OperatorPermissions.Role>> roles) {
+        return name -> roles.entrySet().stream()
+                .filter(entry -> entry.getKey().equalsIgnoreCase(name))
+                .flatMap(entry -> entry.getValue().stream())
+                .collect(Collectors.toSet());
+    }
 
     public DatabaseLogin login() {
         return login(access);
@@ -251,19 +251,17 @@ return name -> roles.entrySet().stream().filter(entry -> entry.getKey().equalsIg
         return new DatabaseLogin(access.url(), access.user(), access.password());
     }
 
-
     /** Ann turns recovery mode on, ends it with "data may be lost", and resumes the ledger. */
     public void recoverFromDataLoss() {
         var by = new AuditInfo("ann", "restored a backup");
         engine.recovery.start(by);
-engine.recovery.endWithDataLoss(by);
+        engine.recovery.endWithDataLoss(by);
         rows.resumeSends();
     }
 
     public Claims claims(Duration lease) {
         return engineWith(settings -> settings.lease(lease)).claims;
     }
-
 
     /** Registers a new payment of 100.00 EUR, and returns its ID. */
     public String payment() {
@@ -366,12 +364,12 @@ engine.recovery.endWithDataLoss(by);
     }
 
     /** Stores the provider's response to this claim's call. */
-    public FencedCalls.StoreOutcome storeResponse(Fence fence, NextAction kind, ProviderOutcome outcome) {
+    public StoreOutcome storeResponse(Fence fence, NextAction kind, ProviderOutcome outcome) {
         return calls.store(callResult(fence, kind, outcome));
     }
 
     /** Stores a call result without a response, which leaves no observation. */
-    public FencedCalls.StoreOutcome storeResultWithoutResponse(Fence fence, ProviderOutcome outcome) {
+    public StoreOutcome storeResultWithoutResponse(Fence fence, ProviderOutcome outcome) {
         return calls.store(new CallResult(rows.key(fence.jobId()), fence, NextAction.SEND, outcome, null));
     }
 
@@ -484,10 +482,7 @@ engine.recovery.endWithDataLoss(by);
     }
 
     public ResolutionResult approve(long proposal, String approver) {
-        String effect = engine.reviews
-                .proposals(List.of(proposal))
-                .getFirst()
-                .effect();
+        String effect = engine.reviews.proposals(List.of(proposal)).getFirst().effect();
         return resolutions.approve(proposal, effect, approver, Resolutions.DecisionMode.SINGLE);
     }
 

@@ -11,7 +11,7 @@ import dev.refundfence.engine.batch.Batch;
 import dev.refundfence.engine.batch.BatchReports;
 import dev.refundfence.engine.batch.BatchUploads;
 import dev.refundfence.engine.batch.PendingUploads;
-import dev.refundfence.engine.calls.Providers;
+import dev.refundfence.engine.worker.Providers;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
 import dev.refundfence.refund.RefundState;
@@ -49,7 +49,9 @@ public final class BatchFileService {
     private final Set<String> callers;
 
     BatchFileService(
-            BatchUploads uploads, PendingUploads waitingFiles, BatchReports reports,
+            BatchUploads uploads,
+            PendingUploads waitingFiles,
+            BatchReports reports,
             Providers providers,
             Bulkhead bulkhead,
             RefundsProperties properties) {

@@ -2,7 +2,7 @@ package dev.refundfence.app.batch;
 
 import dev.refundfence.core.Truncate;
 import dev.refundfence.csv.CsvFile;
-import dev.refundfence.engine.calls.Providers;
+import dev.refundfence.engine.worker.Providers;
 import dev.refundfence.provider.ExportFormat;
 import java.io.IOException;
 import java.util.ArrayList;

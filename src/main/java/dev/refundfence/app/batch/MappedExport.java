@@ -9,7 +9,7 @@ import dev.refundfence.csv.CsvFile;
 import dev.refundfence.csv.CsvRow;
 import dev.refundfence.engine.batch.BatchLine;
 import dev.refundfence.engine.batch.OperationKeyGenerator;
-import dev.refundfence.engine.calls.Providers;
+import dev.refundfence.engine.worker.Providers;
 import dev.refundfence.provider.ExportFormat;
 import dev.refundfence.provider.ExportFormat.Status;
 import dev.refundfence.provider.ProviderGateway;

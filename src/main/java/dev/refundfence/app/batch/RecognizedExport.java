@@ -1,7 +1,7 @@
 package dev.refundfence.app.batch;
 
 import dev.refundfence.csv.CsvRow;
-import dev.refundfence.engine.calls.Providers;
+import dev.refundfence.engine.worker.Providers;
 import dev.refundfence.provider.ExportFormat;
 import dev.refundfence.provider.ExportFormat.Layout;
 import dev.refundfence.provider.ExportFormat.Status;

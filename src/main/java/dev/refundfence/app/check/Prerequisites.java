@@ -6,7 +6,7 @@ import static dev.refundfence.app.check.Finding.Verdict.NOT_CHECKABLE;
 
 import dev.refundfence.app.check.Finding.Promise;
 import dev.refundfence.app.check.Finding.Verdict;
-import dev.refundfence.engine.fence.rules.SendRules;
+import dev.refundfence.engine.refund.rules.SendRules;
 import dev.refundfence.provider.Capture;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderGateway;

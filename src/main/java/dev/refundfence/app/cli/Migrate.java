@@ -1,5 +1,4 @@
 package dev.refundfence.app.cli;
-import dev.refundfence.engine.types.Policy;
 
 import dev.refundfence.app.settings.RefundsProperties.Db;
 import dev.refundfence.app.settings.SettingsCheck;
@@ -7,6 +6,7 @@ import dev.refundfence.app.settings.StartupException;
 import dev.refundfence.app.startup.DatabaseStartup;
 import dev.refundfence.engine.db.DatabaseLogin;
 import dev.refundfence.engine.migration.Schema;
+import dev.refundfence.engine.types.Policy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,7 +4,6 @@ import dev.refundfence.app.desk.page.CurrentUser;
 import dev.refundfence.app.desk.page.Language;
 import dev.refundfence.app.desk.page.Messages;
 import dev.refundfence.core.Sha256;
-import dev.refundfence.engine.report.BacklogCounts;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -17,7 +16,6 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.MessageSource;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.context.annotation.Import;
 import org.springframework.core.MethodParameter;
 import org.springframework.core.io.Resource;
 import org.springframework.http.CacheControl;
@@ -34,7 +32,6 @@ import org.webjars.WebJarVersionLocator;
 
 /** Configures Spring MVC for the desk, the operators' web application. Nothing here affects a request outside {@code /desk}. */
 @Configuration(proxyBeanMethods = false)
-
 class DeskConfiguration implements WebMvcConfigurer {
 
     private static final String HTMX_LOCATION =

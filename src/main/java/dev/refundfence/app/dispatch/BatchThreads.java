@@ -1,9 +1,7 @@
 package dev.refundfence.app.dispatch;
 
-import dev.refundfence.engine.batch.BatchProviders;
 import dev.refundfence.engine.batch.BatchRunner;
 import dev.refundfence.engine.db.Transactions;
-import dev.refundfence.engine.intake.RefundIntake;
 import dev.refundfence.http.task.PollingTask;
 import dev.refundfence.http.task.TaskWatch;
 import java.time.Duration;

@@ -2,10 +2,10 @@ package dev.refundfence.app.dispatch;
 
 import dev.refundfence.activity.DiscardedCancels;
 import dev.refundfence.activity.WorkflowCancels;
-import dev.refundfence.engine.calls.OutflowCalls;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.dispatch.Admissions;
 import dev.refundfence.engine.dispatch.PermitBalances;
+import dev.refundfence.engine.worker.OutflowCalls;
 import dev.refundfence.http.task.PollingTask;
 import dev.refundfence.http.task.TaskWatch;
 import dev.refundfence.refund.ValidRefundRequest;

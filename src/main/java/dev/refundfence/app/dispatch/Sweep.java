@@ -1,9 +1,8 @@
 package dev.refundfence.app.dispatch;
 
 import dev.refundfence.engine.batch.PendingUploads;
-import dev.refundfence.engine.db.Transactions;
-import dev.refundfence.engine.fence.LowBalances;
-import dev.refundfence.engine.inbox.OrphanMatcher;
+import dev.refundfence.engine.dispatch.LowBalances;
+import dev.refundfence.engine.evidence.OrphanMatcher;
 import dev.refundfence.engine.intake.RejectedRequests;
 import dev.refundfence.engine.report.PersonalDataEraser;
 import dev.refundfence.sql.CommitUnknownException;
@@ -28,7 +27,12 @@ final class Sweep {
     private final PendingUploads waitingFiles;
     private final RejectedRequests rejectedRequests;
 
-    Sweep(LowBalances lowBalances, OrphanMatcher orphanMatcher, PersonalDataEraser personalContent, PendingUploads waitingFiles, RejectedRequests rejectedRequests) {
+    Sweep(
+            LowBalances lowBalances,
+            OrphanMatcher orphanMatcher,
+            PersonalDataEraser personalContent,
+            PendingUploads waitingFiles,
+            RejectedRequests rejectedRequests) {
 
         this.lowBalances = lowBalances;
         this.orphanMatcher = orphanMatcher;

@@ -9,7 +9,7 @@ import dev.refundfence.engine.books.Payments;
 import dev.refundfence.engine.books.Payments.StoredPayment;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.PaymentBooks;
-import dev.refundfence.engine.inbox.DisputeInbox;
+import dev.refundfence.engine.evidence.DisputeInbox;
 import dev.refundfence.engine.intake.RegistrationResult;
 import dev.refundfence.engine.intake.Registrations;
 import dev.refundfence.engine.report.RefundFilter;

@@ -2,8 +2,7 @@ package dev.refundfence.app.metrics;
 
 import dev.refundfence.app.recovery.RecoveryMonitor;
 import dev.refundfence.core.Money;
-import dev.refundfence.engine.db.Transactions;
-import dev.refundfence.engine.fence.LowBalances.LowBalance;
+import dev.refundfence.engine.dispatch.LowBalances.LowBalance;
 import dev.refundfence.engine.report.BacklogCounts;
 import dev.refundfence.engine.report.BacklogCounts.Backlog;
 import dev.refundfence.engine.report.BacklogCounts.Backlog.JobCount;

@@ -1,8 +1,8 @@
 package dev.refundfence.app.operator;
 
-import dev.refundfence.engine.calls.Providers;
 import dev.refundfence.engine.dispatch.ProviderControls;
 import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl;
+import dev.refundfence.engine.worker.Providers;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
 import java.time.Instant;

@@ -1,7 +1,6 @@
 package dev.refundfence.app.settings;
-import dev.refundfence.engine.types.Policy;
 
-import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.types.Policy;
 import dev.refundfence.http.settings.KnownSettings;
 import dev.refundfence.http.settings.ServiceLinks;
 import dev.refundfence.http.settings.StrictBinder;

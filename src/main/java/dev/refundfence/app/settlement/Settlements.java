@@ -6,7 +6,6 @@ import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.app.upload.UploadedFile;
 import dev.refundfence.core.Truncate;
 import dev.refundfence.csv.CsvFile;
-import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.settlement.OpenDifferences;
 import dev.refundfence.engine.settlement.SettlementFile;
 import dev.refundfence.engine.settlement.SettlementFiles;
@@ -70,7 +69,12 @@ public final class Settlements {
     private final Semaphore countingSlot = new Semaphore(1);
     private final Set<Long> fileIdsInProgress = ConcurrentHashMap.newKeySet();
 
-    Settlements(RefundsProperties properties, SettlementFiles files, Statements statements, OpenDifferences openDifferences, Bulkhead bulkhead) {
+    Settlements(
+            RefundsProperties properties,
+            SettlementFiles files,
+            Statements statements,
+            OpenDifferences openDifferences,
+            Bulkhead bulkhead) {
         List<SettlementAccount> enabled = new ArrayList<>();
         properties
                 .enabledProviders()

@@ -1,12 +1,11 @@
 package dev.refundfence.app.startup;
-import dev.refundfence.engine.types.Policy;
-import dev.refundfence.engine.Engine;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.app.limits.RequestPools;
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.app.settings.RefundsProperties.Db;
 import dev.refundfence.app.settings.StartupException;
+import dev.refundfence.engine.Engine;
 import dev.refundfence.engine.db.DatabaseChecks;
 import dev.refundfence.engine.db.DatabaseLogin;
 import dev.refundfence.engine.db.Databases;
@@ -15,6 +14,7 @@ import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.migration.Privileges;
 import dev.refundfence.engine.migration.Schema;
 import dev.refundfence.engine.report.ConsistencyCheck;
+import dev.refundfence.engine.types.Policy;
 import dev.refundfence.sql.DatabaseWait;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
@@ -89,10 +89,7 @@ public final class DatabaseStartup {
     public static void migrate(
             String url, String migrationUser, String migrationPassword, String user, String password) {
         migrate(
-                new Schema(
-                        new DatabaseLogin(url, migrationUser, migrationPassword),
-                        Policy.DEFAULT,
-                        LOG::info),
+                new Schema(new DatabaseLogin(url, migrationUser, migrationPassword), Policy.DEFAULT, LOG::info),
                 new DatabaseLogin(url, user, password),
                 List.of());
     }
@@ -126,7 +123,8 @@ public final class DatabaseStartup {
             if (problem != null) {
                 throw new IllegalStateException(problem);
             }
-            return reading.apply(new ConsistencyCheck(Engine.transactions(pool, Policy.DEFAULT.withDuplicateThreshold(duplicateThresholdPercent))));
+            return reading.apply(new ConsistencyCheck(
+                    Engine.transactions(pool, Policy.DEFAULT.withDuplicateThreshold(duplicateThresholdPercent))));
         } catch (RuntimeException e) {
             throw DatabaseAdvice.APPLICATION.toStartRejection(login.url(), e);
         }

@@ -7,19 +7,8 @@ import dev.refundfence.activity.WorkflowRequests;
 import dev.refundfence.app.dispatch.Dispatcher;
 import dev.refundfence.app.metrics.ProviderCallObserver;
 import dev.refundfence.app.settings.RefundsProperties;
-import dev.refundfence.engine.calls.OutflowCalls;
-import dev.refundfence.engine.calls.ProviderCall;
-import dev.refundfence.engine.calls.Providers;
-import dev.refundfence.engine.calls.WorkerSteps;
-import dev.refundfence.engine.db.Transactions;
-import dev.refundfence.engine.dispatch.Admissions;
 import dev.refundfence.engine.dispatch.PermitBalances;
-import dev.refundfence.engine.dispatch.ProviderControls;
-import dev.refundfence.engine.dispatch.UnansweredSends;
-import dev.refundfence.engine.fence.FencedCalls;
-import dev.refundfence.engine.inbox.EvidenceInbox;
-import dev.refundfence.engine.inbox.OutflowLookups;
-import dev.refundfence.engine.recovery.DataLossDetector;
+import dev.refundfence.engine.worker.Providers;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderType;
 import dev.refundfence.workflow.contract.RequestSigner;
@@ -33,10 +22,8 @@ import org.springframework.context.annotation.Import;
 @Configuration(proxyBeanMethods = false)
 @Import({
     PermitBalances.class,
-    
     WorkflowRequests.class,
     WorkflowCancels.class,
-    
     RefundActivitiesImpl.class,
     Dispatcher.class
 })
@@ -59,8 +46,6 @@ public class ProcessingConfiguration {
         return new Providers(gateways);
     }
 
-
-
     @Bean
     RequestVerifier requestVerifier(RefundsProperties properties) {
         Map<String, List<RequestSigner>> signers = new HashMap<>();
@@ -80,5 +65,4 @@ public class ProcessingConfiguration {
     RefundActivitiesImpl.DeskLinks deskLinks(RefundsProperties properties) {
         return key -> properties.desk().url() + "/refund?caller=" + key.caller() + "&key=" + key.operationKey();
     }
-
 }

@@ -1,7 +1,7 @@
 package dev.refundfence.app.startup;
 
-import dev.refundfence.engine.calls.Providers;
 import dev.refundfence.engine.dispatch.ProviderControls;
+import dev.refundfence.engine.worker.Providers;
 import dev.refundfence.sql.DatabaseFailedException;
 import java.util.Map;
 import java.util.TreeMap;

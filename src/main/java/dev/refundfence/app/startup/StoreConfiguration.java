@@ -1,15 +1,4 @@
 package dev.refundfence.app.startup;
-import dev.refundfence.engine.types.Policy;
-import dev.refundfence.engine.dispatch.PermitBalances;
-import java.util.Objects;
-import dev.refundfence.engine.Engine;
-import java.lang.reflect.Field;
-import org.springframework.util.function.SingletonSupplier;
-import org.springframework.util.ReflectionUtils;
-import org.springframework.core.env.Environment;
-import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.beans.factory.BeanRegistry;
-import org.springframework.beans.factory.BeanRegistrar;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.app.dispatch.Dispatcher;
@@ -19,77 +8,43 @@ import dev.refundfence.app.operator.SingleSignOn;
 import dev.refundfence.app.recovery.RecoveryMonitor;
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.app.temporal.NamespaceGuard;
-import dev.refundfence.engine.batch.BatchProviders;
-import dev.refundfence.engine.batch.BatchReports;
-import dev.refundfence.engine.batch.BatchUploads;
-import dev.refundfence.engine.batch.Batches;
-import dev.refundfence.engine.batch.LineSearch;
-import dev.refundfence.engine.batch.Withdrawals;
-import dev.refundfence.engine.books.Payments;
-import dev.refundfence.engine.books.outbox.EventOutbox;
-import dev.refundfence.engine.books.outbox.UndeliveredEvents;
-import dev.refundfence.engine.calls.PaymentReader;
-import dev.refundfence.engine.calls.Providers;
+import dev.refundfence.engine.Engine;
 import dev.refundfence.engine.db.MetricEvent;
-import dev.refundfence.engine.db.OperatorActions;
 import dev.refundfence.engine.db.Transactions;
-import dev.refundfence.engine.dispatch.Admissions;
-import dev.refundfence.engine.dispatch.ProviderControls;
-import dev.refundfence.engine.dispatch.StallCause;
-import dev.refundfence.engine.fence.Claims;
-import dev.refundfence.engine.fence.FencedCalls;
-import dev.refundfence.engine.fence.FencedWrites;
-import dev.refundfence.engine.fence.LowBalances;
-import dev.refundfence.engine.fence.OpenRefunds;
-import dev.refundfence.engine.inbox.DisputeInbox;
-import dev.refundfence.engine.inbox.EvidenceInbox;
-import dev.refundfence.engine.inbox.WebhookInbox;
-import dev.refundfence.engine.intake.DailyLimits;
-import dev.refundfence.engine.intake.PaymentPreviews;
-import dev.refundfence.engine.intake.RefundIntake;
-import dev.refundfence.engine.intake.RefundRequests;
-import dev.refundfence.engine.intake.Registrations;
-import dev.refundfence.engine.intake.RejectedRequests;
-import dev.refundfence.engine.intake.SingleOperatorLimits;
-import dev.refundfence.engine.intake.WorkflowStart;
+import dev.refundfence.engine.dispatch.PermitBalances;
 import dev.refundfence.engine.login.SsoAccounts;
 import dev.refundfence.engine.recovery.DataLossDetector;
 import dev.refundfence.engine.recovery.Recovery;
-import dev.refundfence.engine.report.AuditLog;
 import dev.refundfence.engine.report.AwaitedRefunds;
-import dev.refundfence.engine.report.OutcomeFeed;
-import dev.refundfence.engine.report.PaymentQueries;
-import dev.refundfence.engine.report.PersonalDataEraser;
-import dev.refundfence.engine.report.QueuePositions;
-import dev.refundfence.engine.report.RefundQueries;
-import dev.refundfence.engine.report.RefundSearch;
-import dev.refundfence.engine.report.Stalls;
-import dev.refundfence.engine.report.WorkList;
 import dev.refundfence.engine.review.OperatorPermissions;
-import dev.refundfence.engine.review.Resolutions;
-import dev.refundfence.engine.review.Reviews;
-import dev.refundfence.provider.ProviderContract;
-import dev.refundfence.provider.ProviderGateway;
+import dev.refundfence.engine.types.Policy;
+import dev.refundfence.engine.worker.Providers;
 import dev.refundfence.sql.SeenNonces;
 import java.lang.management.ManagementFactory;
+import java.lang.reflect.Field;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.BeanRegistrar;
+import org.springframework.beans.factory.BeanRegistry;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.security.autoconfigure.web.servlet.SecurityFilterProperties;
 import org.springframework.boot.web.servlet.DelegatingFilterProxyRegistrationBean;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
+import org.springframework.core.env.Environment;
 import org.springframework.core.task.VirtualThreadTaskExecutor;
+import org.springframework.util.ReflectionUtils;
+import org.springframework.util.function.SingletonSupplier;
 
 /** Creates the beans that access the database. The database server's settings are checked before any of them uses it. */
 @Configuration(proxyBeanMethods = false)
@@ -97,7 +52,6 @@ import org.springframework.core.task.VirtualThreadTaskExecutor;
 public class StoreConfiguration {
 
     private static final Logger LOG = LoggerFactory.getLogger(StoreConfiguration.class);
-
 
     /** Makes each service of the {@link Engine} a bean, so that a controller can ask for just the ones that it uses. */
     public static final class EngineServices implements BeanRegistrar {
@@ -110,19 +64,29 @@ public class StoreConfiguration {
         }
 
         private static <T> void register(BeanRegistry registry, Field service, Class<T> type) {
-            registry.registerBean("engine." + service.getName(), type, bean -> bean.supplier(beans ->
-                    type.cast(Objects.requireNonNull(ReflectionUtils.getField(service, beans.bean(Engine.class))))));
+            registry.registerBean(
+                    "engine." + service.getName(),
+                    type,
+                    bean -> bean.supplier(beans -> type.cast(
+                            Objects.requireNonNull(ReflectionUtils.getField(service, beans.bean(Engine.class))))));
         }
     }
 
     /** The last three beans depend on the engine, so they are looked up on first use. */
     @Bean
-    Engine engine(DataSource dataSource, Providers providers, PermitBalances balances, Consumer<MetricEvent> metrics, RefundsProperties properties,
-            ObjectProvider<Dispatcher> dispatcherBean, ObjectProvider<SingleSignOn> ssoBean, ObjectProvider<NamespaceGuard> guardBean) {
-var dispatcher = SingletonSupplier.<Dispatcher>of(dispatcherBean::getObject);
-var sso = SingletonSupplier.<SingleSignOn>of(ssoBean::getObject);
-var guard = SingletonSupplier.<NamespaceGuard>of(guardBean::getObject);
-        
+    Engine engine(
+            DataSource dataSource,
+            Providers providers,
+            PermitBalances balances,
+            Consumer<MetricEvent> metrics,
+            RefundsProperties properties,
+            ObjectProvider<Dispatcher> dispatcherBean,
+            ObjectProvider<SingleSignOn> ssoBean,
+            ObjectProvider<NamespaceGuard> guardBean) {
+        var dispatcher = SingletonSupplier.<Dispatcher>of(dispatcherBean::getObject);
+        var sso = SingletonSupplier.<SingleSignOn>of(ssoBean::getObject);
+        var guard = SingletonSupplier.<NamespaceGuard>of(guardBean::getObject);
+
         return Engine.builder(dataSource, providers)
                 .policy(policy(properties))
                 .workerName(workerName())
@@ -148,10 +112,16 @@ var guard = SingletonSupplier.<NamespaceGuard>of(guardBean::getObject);
                 LOG.warn("caller {} has no daily limit; set refunds.callers.{}.limits.<CURRENCY>", caller, caller);
             }
         });
-        return new Policy(properties.duplicateThresholdPercent(), properties.approval().above(), dailyLimits, properties.alone().perPayment(), properties.alone().perDay());
+        return new Policy(
+                properties.duplicateThresholdPercent(),
+                properties.approval().above(),
+                dailyLimits,
+                properties.alone().perPayment(),
+                properties.alone().perDay());
     }
 
-    private static Set<OperatorPermissions.Role> rolesOf(String person, RefundsProperties properties, SingleSignOn sso) {
+    private static Set<OperatorPermissions.Role> rolesOf(
+            String person, RefundsProperties properties, SingleSignOn sso) {
         return Stream.concat(
                         properties.operators().stream()
                                 .filter(account -> account.personOrLoginName().equalsIgnoreCase(person))
@@ -166,7 +136,6 @@ var guard = SingletonSupplier.<NamespaceGuard>of(guardBean::getObject);
     HikariDataSource dataSource(RefundsProperties properties) {
         return DatabaseStartup.openPoolAndCheckOrMigrate(properties.db());
     }
-
 
     @Bean
     RequestPools requestPools(RefundsProperties properties, Transactions transactions) {
@@ -189,24 +158,13 @@ var guard = SingletonSupplier.<NamespaceGuard>of(guardBean::getObject);
         return new Bulkhead(properties.db().requestTimeout());
     }
 
-
-
-
-
-
-
     @Bean
     SsoAccounts ssoAccounts(RefundsProperties properties, RequestPools pools, Transactions transactions) {
         return new SsoAccounts(
-                transactions.on(pools.reads()), transactions.on(pools.writes()),
+                transactions.on(pools.reads()),
+                transactions.on(pools.writes()),
                 properties.sso().issuer());
     }
-
-
-
-
-
-
 
     @Bean
     RecoveryMonitor recoveryMonitor(DataLossDetector detector, Recovery recovery) {
@@ -216,13 +174,8 @@ var guard = SingletonSupplier.<NamespaceGuard>of(guardBean::getObject);
     /** Uses the pool for read requests, which has a connection to spare even while writes are blocked. */
     @Bean
     AwaitedRefunds awaitedRefunds(RequestPools pools, Engine engine) {
-return new AwaitedRefunds(engine.transactions.on(pools.reads()), engine::findOutage);
-}
-
-
-
-
-
+        return new AwaitedRefunds(engine.transactions.on(pools.reads()), engine::findOutage);
+    }
 
     /** Process id and host, stored in {@code refund_attempts.worker}. For diagnosis only: no decision reads it. */
     private static String workerName() {

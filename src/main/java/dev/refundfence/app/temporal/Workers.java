@@ -1,7 +1,7 @@
 package dev.refundfence.app.temporal;
 
 import dev.refundfence.app.dispatch.Dispatcher;
-import dev.refundfence.engine.calls.ProviderCall;
+import dev.refundfence.engine.worker.ProviderCall;
 import io.temporal.worker.WorkerFactory;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;

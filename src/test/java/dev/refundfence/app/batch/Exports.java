@@ -6,7 +6,7 @@ import dev.refundfence.core.Money;
 import dev.refundfence.csv.CsvFile;
 import dev.refundfence.csv.CsvWriter;
 import dev.refundfence.engine.batch.BatchLine;
-import dev.refundfence.engine.calls.Providers;
+import dev.refundfence.engine.worker.Providers;
 import dev.refundfence.fake.FakeProvider;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderSettings;

@@ -3,7 +3,7 @@ package dev.refundfence.app.batch;
 import static dev.refundfence.app.batch.BatchScene.TICKET_MINOR;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.engine.fence.Transitions;
+import dev.refundfence.engine.refund.Transitions;
 import dev.refundfence.fake.FakeProvider.Fault;
 import dev.refundfence.fake.FakeStripe;
 import java.io.IOException;

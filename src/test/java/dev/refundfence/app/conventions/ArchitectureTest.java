@@ -28,8 +28,8 @@ class ArchitectureTest {
     private static final String BASE = "dev.refundfence";
     private static final String ENGINE = BASE + ".engine";
 
-/** Stands for the package of {@code Engine} itself, which wires the features below it. */
-private static final String ROOT = "";
+    /** Stands for the package of {@code Engine} itself, which wires the features below it. */
+    private static final String ROOT = "";
 
     /** The engine's features. Each may use only those before it (docs/explanation/architecture.md). */
     private static final List<String> FEATURES = List.of(
@@ -47,7 +47,9 @@ private static final String ROOT = "";
             "settlement",
             "recovery",
             "report",
-            "login", ROOT, "migration");
+            "login",
+            ROOT,
+            "migration");
 
     /** Public only so that the engine's other features can use them. */
     private static final List<String> ENGINE_INTERNALS = List.of(
@@ -69,14 +71,13 @@ private static final String ROOT = "";
             "fence.Jobs",
             "fence.LockedRefund",
             "fence.RefundHistory",
-            "fence.RefundSchedule",
+            "refund.Schedule",
             "fence.Transitions",
             "dispatch.WorkQueue");
 
     /** Books and fence are one layer: when a payment changes, it wakes its refunds. This is the only call from books to fence. */
-    
-
-    private static final Pattern ENGINE_PACKAGE = Pattern.compile("dev\\.refundfence\\.engine\\.([a-z.]*)(?<=\\.)[A-Z]");
+    private static final Pattern ENGINE_PACKAGE =
+            Pattern.compile("dev\\.refundfence\\.engine\\.([a-z.]*)(?<=\\.)[A-Z]");
 
     /** A batch's tables, in jOOQ or in plain SQL, and the column by which it counts its refunds. */
     private static final Pattern BATCH_DATA =
@@ -181,8 +182,10 @@ private static final String ROOT = "";
         Path engine = Folders.home().resolve("engine/src/main/java/" + ENGINE.replace('.', '/'));
         try (Stream<Path> files = Files.walk(engine)) {
             assertThat(files.filter(Files::isRegularFile)).isNotEmpty().allSatisfy(file -> {
-                String feature = file.getParent().equals(engine) ? ROOT : engine.relativize(file).getName(0).toString();
-String source = Files.readString(file);
+                String feature = file.getParent().equals(engine)
+                        ? ROOT
+                        : engine.relativize(file).getName(0).toString();
+                String source = Files.readString(file);
                 assertThat(ENGINE_PACKAGE
                                 .matcher(source)
                                 .results()
@@ -194,7 +197,6 @@ String source = Files.readString(file);
         slices().matching(ENGINE + ".(**)")
                 .should()
                 .beFreeOfCycles()
-                
                 .check(CODE.that(JavaClass.Predicates.resideOutsideOfPackage(ENGINE + ".schema..")));
     }
 

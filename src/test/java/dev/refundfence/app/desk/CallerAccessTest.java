@@ -10,7 +10,6 @@ import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.batch.BatchLine;
 import dev.refundfence.engine.batch.BatchUploads;
-import dev.refundfence.engine.intake.RejectedRequests;
 import dev.refundfence.engine.review.rules.Subject;
 import dev.refundfence.refund.IntakeResult;
 import dev.refundfence.refund.RejectionCode;
@@ -342,7 +341,8 @@ class CallerAccessTest {
                     new BatchUploads.FileInfo(StoreFixture.SHOP, "ann", payment + ".csv", List.of("payment_id"), ",");
             BatchLine line =
                     new BatchLine.Invalid(2, List.of(payment), null, "key_invalid", "operation_key is missing");
-            long id = store.engine.batchUploads
+            long id = store.engine
+                    .batchUploads
                     .upload(file, List.of(line).iterator(), payment + "-" + state.length())
                     .batch()
                     .id();

@@ -1,8 +1,4 @@
 package dev.refundfence.app.desk;
-import dev.refundfence.engine.calls.ScriptedGateway;
-import dev.refundfence.engine.types.Policy;
-import dev.refundfence.engine.Engine;
-import dev.refundfence.app.startup.StoreConfiguration;
 
 import dev.refundfence.app.limits.Bulkhead;
 import dev.refundfence.app.limits.RequestPools;
@@ -10,39 +6,17 @@ import dev.refundfence.app.metrics.StallMonitor;
 import dev.refundfence.app.recovery.RecoveryMonitor;
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.app.startup.DatabaseProblems;
+import dev.refundfence.app.startup.StoreConfiguration;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.RefundKey;
+import dev.refundfence.engine.Engine;
 import dev.refundfence.engine.Reports;
 import dev.refundfence.engine.StoreFixture;
-import dev.refundfence.engine.batch.BatchReports;
-import dev.refundfence.engine.batch.BatchUploads;
-import dev.refundfence.engine.batch.Batches;
-import dev.refundfence.engine.batch.LineSearch;
-import dev.refundfence.engine.batch.Withdrawals;
-import dev.refundfence.engine.books.Payments;
-import dev.refundfence.engine.books.outbox.UndeliveredEvents;
-import dev.refundfence.engine.calls.Providers;
-import dev.refundfence.engine.db.OperatorActions;
 import dev.refundfence.engine.db.Transactions;
-import dev.refundfence.engine.dispatch.ProviderControls;
-import dev.refundfence.engine.fence.LowBalances;
-import dev.refundfence.engine.inbox.EvidenceInbox;
-import dev.refundfence.engine.intake.DailyLimits;
-import dev.refundfence.engine.intake.RefundRequests;
-import dev.refundfence.engine.intake.Registrations;
-import dev.refundfence.engine.intake.RejectedRequests;
 import dev.refundfence.engine.login.SsoAccounts;
-import dev.refundfence.engine.recovery.Recovery;
-import dev.refundfence.engine.report.AuditLog;
-import dev.refundfence.engine.report.PaymentQueries;
-import dev.refundfence.engine.report.PersonalDataEraser;
-import dev.refundfence.engine.report.QueuePositions;
-import dev.refundfence.engine.report.RefundQueries;
-import dev.refundfence.engine.report.RefundSearch;
-import dev.refundfence.engine.report.Stalls;
-import dev.refundfence.engine.report.WorkList;
-import dev.refundfence.engine.review.Resolutions;
-import dev.refundfence.engine.review.Reviews;
+import dev.refundfence.engine.types.Policy;
+import dev.refundfence.engine.worker.Providers;
+import dev.refundfence.engine.worker.ScriptedGateway;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.ProviderOutcome;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -67,7 +41,6 @@ import org.springframework.context.support.GenericApplicationContext;
 public final class DeskFixture implements AutoCloseable {
 
     public static final String SECRET = "a-machine-made-secret-of-32-letters-or-more";
-
 
     private static DeskFixture shared;
 
@@ -96,10 +69,10 @@ public final class DeskFixture implements AutoCloseable {
 
     /** {@code more}: further settings, as arguments of the command line. Operators 0 to 2 are taken. */
     public DeskFixture(String... more) {
-this(StoreFixture.POLICY, more);
-}
+        this(StoreFixture.POLICY, more);
+    }
 
-public DeskFixture(Policy policy, String... more) {
+    public DeskFixture(Policy policy, String... more) {
         // Lazy, so that only the pages under test need their beans.
         List<String> settings = new ArrayList<>(List.of(
                 "--spring.main.lazy-initialization=true",
@@ -123,20 +96,29 @@ public DeskFixture(Policy policy, String... more) {
                 + ((WebServerApplicationContext) context).getWebServer().getPort();
     }
 
-private void register(GenericApplicationContext beans, Policy policy) {
-Providers providers = new ScriptedGateway().alone();
+    private void register(GenericApplicationContext beans, Policy policy) {
+        Providers providers = new ScriptedGateway().alone();
 
-Engine engine = StoreFixture.started(store.engine(providers, settings -> settings.policy(policy).retention(Duration.ofDays(365)).searchableMetadata(List.of("email"))));
-Transactions transactions = engine.transactions;
-beans.registerBean(Engine.class, () -> engine);
-beans.registerBean(Providers.class, () -> providers);
-beans.registerBean(Bulkhead.class, () -> new Bulkhead(Duration.ofSeconds(2)));
-beans.registerBean("stallMonitor", StallMonitor.class, () -> new StallMonitor(engine.stalls, new SimpleMeterRegistry()));
-beans.registerBean(SsoAccounts.class, () -> new SsoAccounts(transactions, transactions, ""));
-beans.registerBean(RequestPools.class, () -> new RequestPools(transactions, StatementCounter.counting(store.login()), Duration.ofSeconds(6)));
-beans.registerBean(WorkflowClient.class, DeskFixture::unreachableTemporal);
-beans.registerBean("recoveryMonitor", RecoveryMonitor.class, () -> new RecoveryMonitor(engine.dataLossDetector, engine.recovery));
-}
+        Engine engine = StoreFixture.started(store.engine(
+                providers,
+                settings ->
+                        settings.policy(policy).retention(Duration.ofDays(365)).searchableMetadata(List.of("email"))));
+        Transactions transactions = engine.transactions;
+        beans.registerBean(Engine.class, () -> engine);
+        beans.registerBean(Providers.class, () -> providers);
+        beans.registerBean(Bulkhead.class, () -> new Bulkhead(Duration.ofSeconds(2)));
+        beans.registerBean(
+                "stallMonitor", StallMonitor.class, () -> new StallMonitor(engine.stalls, new SimpleMeterRegistry()));
+        beans.registerBean(SsoAccounts.class, () -> new SsoAccounts(transactions, transactions, ""));
+        beans.registerBean(
+                RequestPools.class,
+                () -> new RequestPools(transactions, StatementCounter.counting(store.login()), Duration.ofSeconds(6)));
+        beans.registerBean(WorkflowClient.class, DeskFixture::unreachableTemporal);
+        beans.registerBean(
+                "recoveryMonitor",
+                RecoveryMonitor.class,
+                () -> new RecoveryMonitor(engine.dataLossDetector, engine.recovery));
+    }
 
     private static WorkflowClient unreachableTemporal() {
         return WorkflowClient.newInstance(WorkflowServiceStubs.newServiceStubs(WorkflowServiceStubsOptions.newBuilder()
@@ -190,15 +172,10 @@ beans.registerBean("recoveryMonitor", RecoveryMonitor.class, () -> new RecoveryM
 
     /** The provider reports a dispute about €15.00 of the refund's payment. */
     public void dispute(long refund, Dispute.Status status) {
-        store.engine.evidenceInbox
-                .store(
-                        Reports.webhooks(StoreFixture.LEDGER, StoreFixture.ACCOUNT, true),
-                        new Dispute(
-                                "dp-" + refund,
-                                List.of("debit-" + payment(refund)),
-                                status,
-                                new Money(1_500, "EUR"),
-                                null));
+        store.engine.evidenceInbox.store(
+                Reports.webhooks(StoreFixture.LEDGER, StoreFixture.ACCOUNT, true),
+                new Dispute(
+                        "dp-" + refund, List.of("debit-" + payment(refund)), status, new Money(1_500, "EUR"), null));
     }
 
     /** The provider proves that it has paid the refund. */

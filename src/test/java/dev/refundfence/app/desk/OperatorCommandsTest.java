@@ -7,7 +7,6 @@ import dev.refundfence.app.desk.DeskClient.Page;
 import dev.refundfence.app.desk.refund.RefundViewModels;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.StoreFixture;
-import dev.refundfence.engine.report.WorkList;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.ProviderOutcome;
 import java.time.Instant;
@@ -161,7 +160,8 @@ class OperatorCommandsTest {
                 "EUR");
         call("ann", "/refunds", refund);
         assertThat(desk.as("bob").open("/desk?cause=held_approval").text()).contains("€15.00", "Ledger · default");
-        return store.engine.workList
+        return store.engine
+                .workList
                 .find(RefundViewModels.parseKey("shop", payment))
                 .id();
     }

@@ -7,14 +7,9 @@ import dev.refundfence.core.Sha256;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.batch.Batch;
 import dev.refundfence.engine.batch.BatchLine;
-import dev.refundfence.engine.batch.BatchProviders;
 import dev.refundfence.engine.batch.BatchRunner;
 import dev.refundfence.engine.batch.BatchUploads;
 import dev.refundfence.engine.batch.Batches;
-import dev.refundfence.engine.calls.Providers;
-import dev.refundfence.engine.dispatch.ProviderControls;
-import dev.refundfence.engine.intake.PaymentPreviews;
-import dev.refundfence.engine.intake.Registrations;
 import dev.refundfence.engine.types.BatchState;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -44,7 +39,8 @@ public final class SampleBatch {
     public long check() {
         var file = new BatchUploads.FileInfo(
                 StoreFixture.SHOP, "ann", "concert.csv", List.of("payment_id", "order_number", "customer"), ",");
-        long id = store.engine.batchUploads
+        long id = store.engine
+                .batchUploads
                 .upload(file, lines.iterator(), Sha256.hex(lines.toString()))
                 .batch()
                 .id();

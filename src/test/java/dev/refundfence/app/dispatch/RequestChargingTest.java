@@ -8,7 +8,7 @@ import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.app.startup.ProcessingConfiguration;
 import dev.refundfence.app.startup.SharedTables;
 import dev.refundfence.core.Money;
-import dev.refundfence.engine.calls.Providers;
+import dev.refundfence.engine.worker.Providers;
 import dev.refundfence.fake.FakeProvider;
 import dev.refundfence.provider.PaymentQuery;
 import io.micrometer.observation.ObservationRegistry;

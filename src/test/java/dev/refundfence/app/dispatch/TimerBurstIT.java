@@ -1,6 +1,6 @@
 package dev.refundfence.app.dispatch;
 
-import static dev.refundfence.engine.fence.Claims.RateLimiter.UNLIMITED;
+import static dev.refundfence.engine.dispatch.RateLimiter.UNLIMITED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.intake.IntakeClient;
@@ -15,9 +15,9 @@ import dev.refundfence.core.NextAction;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.books.Payment;
-import dev.refundfence.engine.calls.WorkerSteps;
-import dev.refundfence.engine.fence.Claims;
 import dev.refundfence.engine.intake.RefundIntake;
+import dev.refundfence.engine.worker.Claims;
+import dev.refundfence.engine.worker.WorkerSteps;
 import dev.refundfence.fake.FakeStripe;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.ValidRefundRequest;

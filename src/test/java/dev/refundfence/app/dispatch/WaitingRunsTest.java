@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.activity.WorkflowCancels;
 import dev.refundfence.app.metrics.RefundScene;
 import dev.refundfence.app.temporal.RealTemporal;
-import dev.refundfence.engine.batch.Withdrawals;
-import dev.refundfence.engine.intake.RejectedRequests;
 import dev.refundfence.services.Waits;
 import dev.refundfence.workflow.contract.RefundSearchAttributes;
 import dev.refundfence.workflow.contract.RefundStarts;

@@ -12,13 +12,14 @@ import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.engine.calls.Providers;
-import dev.refundfence.engine.fence.Claims;
-import dev.refundfence.engine.fence.FencedCalls;
-import dev.refundfence.engine.fence.FencedWrites;
-import dev.refundfence.engine.fence.rules.CallResult;
+import dev.refundfence.engine.evidence.StoreOutcome;
 import dev.refundfence.engine.intake.RefundIntake;
+import dev.refundfence.engine.refund.rules.CallResult;
 import dev.refundfence.engine.types.BeginCallResult;
+import dev.refundfence.engine.worker.Claims;
+import dev.refundfence.engine.worker.FencedCalls;
+import dev.refundfence.engine.worker.FencedWrites;
+import dev.refundfence.engine.worker.Providers;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.refund.CallReport.Verdict;
@@ -73,7 +74,7 @@ class LateWorkerIT {
         forceTakeoverAndAwaitSuccess(held);
         var result = new CallResult(held.key(), held.fence(), NextAction.SEND, response.outcome(), response.response());
 
-        assertThat(calls.store(result)).isEqualTo(FencedCalls.StoreOutcome.LATE);
+        assertThat(calls.store(result)).isEqualTo(StoreOutcome.LATE);
         assertThat(writes.write(held.fence(), Verdict.COMPLETE).result()).isEqualTo(WriteResult.Status.SUPERSEDED);
         isPaidAndBookedOnce(held);
     }

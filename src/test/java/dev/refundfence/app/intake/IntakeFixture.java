@@ -1,6 +1,4 @@
 package dev.refundfence.app.intake;
-import dev.refundfence.engine.types.Policy;
-import dev.refundfence.engine.Engine;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.app.batch.BatchApi;
@@ -9,16 +7,13 @@ import dev.refundfence.app.limits.RequestPools;
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.app.startup.DatabaseProblems;
 import dev.refundfence.app.startup.StoreConfiguration;
+import dev.refundfence.engine.Engine;
 import dev.refundfence.engine.StoreFixture;
-import dev.refundfence.engine.calls.Providers;
 import dev.refundfence.engine.db.DatabaseLogin;
 import dev.refundfence.engine.db.Databases;
 import dev.refundfence.engine.db.MetricEvent;
-import dev.refundfence.engine.db.Transactions;
-import dev.refundfence.engine.intake.RefundIntake;
 import dev.refundfence.engine.migration.Schema;
-import dev.refundfence.engine.report.AwaitedRefunds;
-import dev.refundfence.engine.review.OperatorPermissions;
+import dev.refundfence.engine.worker.Providers;
 import dev.refundfence.http.task.TaskWatch;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderSettings;
@@ -58,7 +53,7 @@ final class IntakeFixture implements AutoCloseable {
     final Queue<IntakeResult> counted = new ConcurrentLinkedQueue<>();
 
     private final Providers providers = new Providers(Map.of("ledger", ledger()));
-final Engine engine;
+    final Engine engine;
     private volatile boolean losesDatabase;
 
     final JdbcClient sql;
@@ -98,7 +93,8 @@ final Engine engine;
                 List.of("%"));
         HikariDataSource background =
                 Databases.pool(new DatabaseLogin(access.url(), access.user(), access.password()), "orders", 2);
-        engine = StoreFixture.started(StoreFixture.builder(background, providers).metrics(this::hear).build());
+        engine = StoreFixture.started(
+                StoreFixture.builder(background, providers).metrics(this::hear).build());
         sql = JdbcClient.create(
                 new DriverManagerDataSource(access.url(), access.migrationUser(), access.migrationPassword()));
         context = new SpringApplicationBuilder(TestApplication.class)

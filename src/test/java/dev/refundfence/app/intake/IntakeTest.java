@@ -1,6 +1,6 @@
 package dev.refundfence.app.intake;
 
-import static dev.refundfence.engine.fence.Claims.RateLimiter.UNLIMITED;
+import static dev.refundfence.engine.dispatch.RateLimiter.UNLIMITED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.intake.IntakeClient.Response;
@@ -9,14 +9,9 @@ import dev.refundfence.core.NextAction;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.StoreFixture;
-import dev.refundfence.engine.db.Transactions;
-import dev.refundfence.engine.fence.Claims;
-import dev.refundfence.engine.fence.FencedCalls;
-import dev.refundfence.provider.ledger.LedgerContract;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.IntakeResult;
 import java.net.http.HttpRequest;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -387,7 +382,8 @@ class IntakeTest {
     void refund_cannot_be_cancelled_once_worker_is_processing_it() {
         shop.pay(pay, 100);
         shop.refund(name, pay, 60);
-        Fence fence = fixture.engine.claims
+        Fence fence = fixture.engine
+                .claims
                 .claim(
                         new RefundKey(new Caller(IntakeFixture.SHOP), new OperationKey(name)),
                         UUID.randomUUID(),

@@ -1,6 +1,4 @@
 package dev.refundfence.app.intake;
-import dev.refundfence.engine.types.Policy;
-import dev.refundfence.engine.Engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,8 +6,9 @@ import dev.refundfence.app.intake.IntakeClient.Response;
 import dev.refundfence.core.Caller;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.Engine;
 import dev.refundfence.engine.report.AwaitedRefunds;
+import dev.refundfence.engine.types.Policy;
 import dev.refundfence.http.task.TaskWatch;
 import dev.refundfence.services.Waits;
 import java.sql.Connection;

@@ -5,9 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.Reports;
 import dev.refundfence.engine.books.Origin;
-import dev.refundfence.engine.inbox.EvidenceInbox;
-import dev.refundfence.engine.report.BacklogCounts;
-import dev.refundfence.engine.report.WorkList;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderOutcome.Declined;
 import dev.refundfence.provider.ProviderOutcome.Succeeded;
@@ -116,7 +113,8 @@ class BacklogGaugesTest {
                         .mapToDouble(gauge -> gauge.value())
                         .sum())
                 .as("as many as the desk lists")
-                .isEqualTo(scene.engine.workList
+                .isEqualTo(scene.engine
+                        .workList
                         .awaitingDecision(null, null, null, 100)
                         .size());
     }
@@ -149,10 +147,8 @@ class BacklogGaugesTest {
     @Test
     void gauges_show_unmatched_webhooks_and_paused_providers() {
         scene.accepted();
-        scene.engine.evidenceInbox
-                .store(
-                        LEDGER,
-                        new ProviderEvent("e-1", ProviderEvent.RefundRef.NONE, send -> new Succeeded("pr-1"), HEARD));
+        scene.engine.evidenceInbox.store(
+                LEDGER, new ProviderEvent("e-1", ProviderEvent.RefundRef.NONE, send -> new Succeeded("pr-1"), HEARD));
         gauges.refresh();
         assertThat(value("refund.orphans.open")).isEqualTo(1);
         assertThat(value("refund.events.dead")).isZero();

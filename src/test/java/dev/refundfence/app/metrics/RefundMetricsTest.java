@@ -5,9 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.Reports;
 import dev.refundfence.engine.ResultCode;
-import dev.refundfence.engine.fence.rules.Decision;
-import dev.refundfence.engine.fence.rules.Decision.Explanation;
-import dev.refundfence.engine.inbox.EvidenceInbox;
+import dev.refundfence.engine.refund.rules.Decision;
+import dev.refundfence.engine.refund.rules.Decision.Explanation;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderOutcome.Succeeded;
@@ -116,10 +115,9 @@ class RefundMetricsTest {
         scene.heard(fence, NextAction.SEND, new Succeeded("pr-1"));
         scene.heard(fence, NextAction.SEND, new Succeeded("pr-1"));
 
-        scene.engine.evidenceInbox
-                .store(
-                        Reports.webhooks("ledger", "default", false),
-                        new ProviderEvent("e-1", ProviderEvent.RefundRef.NONE, send -> new Succeeded("pr-2"), HEARD));
+        scene.engine.evidenceInbox.store(
+                Reports.webhooks("ledger", "default", false),
+                new ProviderEvent("e-1", ProviderEvent.RefundRef.NONE, send -> new Succeeded("pr-2"), HEARD));
 
         assertThat(scene.count("refund.observations", "kind", "send", "matched", "true"))
                 .as("the same receipt is one piece of evidence")

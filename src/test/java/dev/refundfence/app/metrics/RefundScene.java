@@ -1,8 +1,6 @@
 package dev.refundfence.app.metrics;
-import dev.refundfence.engine.calls.ScriptedGateway;
-import dev.refundfence.engine.Engine;
 
-import static dev.refundfence.engine.fence.Claims.RateLimiter.UNLIMITED;
+import static dev.refundfence.engine.dispatch.RateLimiter.UNLIMITED;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.activity.WorkflowCancels;
@@ -13,26 +11,21 @@ import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
+import dev.refundfence.engine.Engine;
 import dev.refundfence.engine.Reports;
 import dev.refundfence.engine.StoreFixture;
-import dev.refundfence.engine.batch.Withdrawals;
 import dev.refundfence.engine.books.Payment;
-import dev.refundfence.engine.calls.OutflowCalls;
-import dev.refundfence.engine.calls.Providers;
 import dev.refundfence.engine.db.Databases;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.dispatch.Admissions;
 import dev.refundfence.engine.dispatch.PermitBalances;
-import dev.refundfence.engine.fence.Claims;
-import dev.refundfence.engine.fence.ClosingSteps;
-import dev.refundfence.engine.fence.FencedCalls;
-import dev.refundfence.engine.fence.OpenRefunds;
-import dev.refundfence.engine.fence.rules.CallResult;
-import dev.refundfence.engine.inbox.EvidenceInbox;
-import dev.refundfence.engine.inbox.OutflowLookups;
-import dev.refundfence.engine.intake.PaymentIntake;
-import dev.refundfence.engine.report.RefundQueries;
+import dev.refundfence.engine.refund.rules.CallResult;
 import dev.refundfence.engine.types.BeginCallResult;
+import dev.refundfence.engine.worker.Claims;
+import dev.refundfence.engine.worker.ClosingSteps;
+import dev.refundfence.engine.worker.FencedCalls;
+import dev.refundfence.engine.worker.OpenRefunds;
+import dev.refundfence.engine.worker.ScriptedGateway;
 import dev.refundfence.http.task.TaskWatch;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderOutcome;
@@ -44,9 +37,6 @@ import dev.refundfence.refund.IntakeResult;
 import dev.refundfence.refund.ValidRefundRequest;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.temporal.client.WorkflowClient;
-import java.time.Duration;
-import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -61,8 +51,6 @@ public final class RefundScene {
 
     private static final AtomicInteger NUMBER = new AtomicInteger();
 
-    
-
     private static final HikariDataSource POOL = Databases.pool(SharedTables.LOGIN, "metrics", 2);
 
     private static final Response HEARD = new Response("ok", null, "{}");
@@ -71,19 +59,22 @@ public final class RefundScene {
     final SimpleMeterRegistry registry = new SimpleMeterRegistry();
     final JdbcClient sql = SharedTables.SQL;
     public final ScriptedGateway provider = new ScriptedGateway(LedgerContract.DEFAULT);
-public final PermitBalances balances = new PermitBalances();
-public final Engine engine = StoreFixture.builder(database, provider).metrics(new RefundMetrics(registry)).permitBalances(balances).build();
-public final Transactions transactions = engine.transactions;
-final FencedCalls calls = engine.fencedCalls;
-final ClosingSteps writes = new ClosingSteps(engine.fencedWrites);
-public final Admissions admissions = engine.admissions;
-public final Claims claims = engine.claims;
-public final OpenRefunds openRefunds = engine.openRefunds;
+    public final PermitBalances balances = new PermitBalances();
+    public final Engine engine = StoreFixture.builder(database, provider)
+            .metrics(new RefundMetrics(registry))
+            .permitBalances(balances)
+            .build();
+    public final Transactions transactions = engine.transactions;
+    final FencedCalls calls = engine.fencedCalls;
+    final ClosingSteps writes = new ClosingSteps(engine.fencedWrites);
+    public final Admissions admissions = engine.admissions;
+    public final Claims claims = engine.claims;
+    public final OpenRefunds openRefunds = engine.openRefunds;
 
     /** Begins with empty tables. */
     public RefundScene() {
         SharedTables.empty();
-StoreFixture.started(engine);
+        StoreFixture.started(engine);
     }
 
     /** Returns the job id of a new refund of 1500 on a payment of 2000. */
@@ -94,18 +85,16 @@ StoreFixture.started(engine);
     }
 
     void payment(String name) {
-        engine.paymentIntake
-                .register(new Payment(
-                        SHOP, name, new Payment.ProviderRef("ledger", "default", "w/" + name), new Money(2000, "TWD")));
+        engine.paymentIntake.register(new Payment(
+                SHOP, name, new Payment.ProviderRef("ledger", "default", "w/" + name), new Money(2000, "TWD")));
     }
 
     IntakeResult ask(String name, String payment, long minor) {
-        return engine.refundIntake
-                .accept(new ValidRefundRequest(
-                        new RefundKey(SHOP, new OperationKey(name)),
-                        payment,
-                        new Money(minor, "TWD"),
-                        ValidRefundRequest.Extras.NONE));
+        return engine.refundIntake.accept(new ValidRefundRequest(
+                new RefundKey(SHOP, new OperationKey(name)),
+                payment,
+                new Money(minor, "TWD"),
+                ValidRefundRequest.Extras.NONE));
     }
 
     public RefundKey key(long jobId) {
@@ -119,11 +108,12 @@ StoreFixture.started(engine);
 
     /** A dispatcher for these tables that is not started. It knows no provider, so it cannot look outflows up. */
     public Dispatcher dispatcher(WorkflowClient client) {
-        
+
         return new Dispatcher(
                 transactions,
                 admissions,
-                balances, engine.outflowCalls,
+                balances,
+                engine.outflowCalls,
                 new WorkflowCancels(engine.withdrawals),
                 client,
                 new TaskWatch(System::nanoTime));
@@ -143,18 +133,11 @@ StoreFixture.started(engine);
 
     /** A webhook that counts as proof reports this outcome for the refund. */
     void proven(Fence fence, ProviderOutcome outcome) {
-        String key = engine.refundQueries
-                .find(key(fence.jobId()))
-                .refund()
-                .providerKey();
-        engine.evidenceInbox
-                .store(
-                        Reports.webhooks("ledger", "default", true),
-                        new ProviderEvent(
-                                UUID.randomUUID().toString(),
-                                new ProviderEvent.RefundRef(key, null),
-                                send -> outcome,
-                                HEARD));
+        String key = engine.refundQueries.find(key(fence.jobId())).refund().providerKey();
+        engine.evidenceInbox.store(
+                Reports.webhooks("ledger", "default", true),
+                new ProviderEvent(
+                        UUID.randomUUID().toString(), new ProviderEvent.RefundRef(key, null), send -> outcome, HEARD));
     }
 
     /** An accepted refund whose first send was begun. */

@@ -1,15 +1,14 @@
 package dev.refundfence.app.recovery;
-import dev.refundfence.engine.types.Policy;
-import dev.refundfence.engine.Engine;
 
 import static dev.refundfence.app.recovery.Installation.PARTIAL;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.client.RefundClient;
+import dev.refundfence.engine.Engine;
 import dev.refundfence.engine.db.DatabaseChecks;
 import dev.refundfence.engine.db.DatabaseLogin;
 import dev.refundfence.engine.db.Databases;
-import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.types.Policy;
 import dev.refundfence.fake.FakeProvider.ContractViolation;
 import dev.refundfence.services.Instance;
 import dev.refundfence.services.MysqlNode;
@@ -234,7 +233,9 @@ class ClusterIT {
         var schema = installation.schema;
         var login = new DatabaseLogin(schema.url(), schema.user(), schema.password());
         try (var pool = Databases.pool(login, "checks", 3)) {
-            return new DatabaseChecks(Engine.transactions(pool, Policy.DEFAULT), login).run().toString();
+            return new DatabaseChecks(Engine.transactions(pool, Policy.DEFAULT), login)
+                    .run()
+                    .toString();
         }
     }
 

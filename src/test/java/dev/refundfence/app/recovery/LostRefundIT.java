@@ -1,6 +1,4 @@
 package dev.refundfence.app.recovery;
-import dev.refundfence.engine.types.Policy;
-import dev.refundfence.engine.Engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,10 +8,11 @@ import dev.refundfence.app.support.EndToEndTest;
 import dev.refundfence.app.support.OperatorProbe;
 import dev.refundfence.app.support.SharedStack;
 import dev.refundfence.app.support.Shop;
+import dev.refundfence.engine.Engine;
 import dev.refundfence.engine.db.DatabaseLogin;
 import dev.refundfence.engine.db.Databases;
-import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.recovery.DataLossDetector;
+import dev.refundfence.engine.types.Policy;
 import dev.refundfence.services.SchemaAccess;
 import dev.refundfence.services.Stack;
 import java.util.List;

@@ -425,13 +425,15 @@ class RefundsPropertiesTest {
 
     @ParameterizedTest
     @CsvSource({"3s, PT12S", "30s, PT93S"})
-void provider_call_may_take_longer_if_the_read_timeout_is_raised(String readTimeout, Duration longestCall) {
+    void provider_call_may_take_longer_if_the_read_timeout_is_raised(String readTimeout, Duration longestCall) {
         Map<String, String> slow = Map.of("refunds.providers.ledger.read-timeout", readTimeout);
 
         assertThat(faults(slow)).isEmpty();
         assertThat(new ProcessingConfiguration()
                         .providers(bind(slow), new PermitBalances(), new ProviderCallObserver(ObservationRegistry.NOOP))
-                        .contract("ledger").longestCallTimeout()).isEqualTo(longestCall);
+                        .contract("ledger")
+                        .longestCallTimeout())
+                .isEqualTo(longestCall);
     }
 
     @Test

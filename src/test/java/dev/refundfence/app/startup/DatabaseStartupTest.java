@@ -1,6 +1,4 @@
 package dev.refundfence.app.startup;
-import dev.refundfence.engine.types.Policy;
-import dev.refundfence.engine.Engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -10,9 +8,10 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.app.settings.RefundsProperties.Db;
 import dev.refundfence.app.settings.StartupException;
 import dev.refundfence.app.startup.DatabaseStartup.DatabaseAdvice;
+import dev.refundfence.engine.Engine;
 import dev.refundfence.engine.db.DatabaseLogin;
-import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.report.ConsistencyCheck;
+import dev.refundfence.engine.types.Policy;
 import dev.refundfence.services.DatabaseServer;
 import dev.refundfence.services.SchemaAccess;
 import dev.refundfence.sql.DatabaseWait;
@@ -144,7 +143,8 @@ class DatabaseStartupTest {
         // Closed first, or it might use up the next rejection while it fills.
         pool.close();
         RejectingOnce.REJECT_NEXT.set(true);
-        DatabaseStartup.openForRequests(db, Engine.transactions(pool, Policy.DEFAULT)).close();
+        DatabaseStartup.openForRequests(db, Engine.transactions(pool, Policy.DEFAULT))
+                .close();
 
         assertThat(RejectingOnce.REJECT_NEXT).isFalse();
     }

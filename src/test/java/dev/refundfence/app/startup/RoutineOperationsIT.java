@@ -1,7 +1,4 @@
 package dev.refundfence.app.startup;
-import dev.refundfence.engine.StoreFixture;
-import dev.refundfence.engine.types.Policy;
-import dev.refundfence.engine.Engine;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -10,10 +7,9 @@ import dev.refundfence.app.intake.IntakeClient;
 import dev.refundfence.app.support.MutualTlsProxy;
 import dev.refundfence.app.support.Shop;
 import dev.refundfence.app.support.TestCertificate;
+import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.db.DatabaseLogin;
 import dev.refundfence.engine.db.Databases;
-import dev.refundfence.engine.db.Transactions;
-import dev.refundfence.engine.dispatch.ProviderControls;
 import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.AuditInfo;
 import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.Change;
 import dev.refundfence.provider.StopReason;

@@ -1,11 +1,10 @@
 package dev.refundfence.app.support;
-import dev.refundfence.engine.types.Policy;
-import dev.refundfence.engine.Engine;
 
 import dev.refundfence.core.LowerCaseEnum;
-import dev.refundfence.engine.db.Transactions;
-import dev.refundfence.engine.fence.rules.RefundTransitions;
+import dev.refundfence.engine.Engine;
+import dev.refundfence.engine.refund.rules.RefundTransitions;
 import dev.refundfence.engine.report.ConsistencyCheck;
+import dev.refundfence.engine.types.Policy;
 import dev.refundfence.engine.types.TransitionCause;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.services.SchemaAccess;

@@ -1,11 +1,11 @@
 package dev.refundfence.app.support;
-import dev.refundfence.engine.types.Policy;
-import dev.refundfence.engine.Engine;
 
+import dev.refundfence.engine.Engine;
 import dev.refundfence.engine.db.DatabaseLogin;
 import dev.refundfence.engine.db.Databases;
 import dev.refundfence.engine.db.Transactions;
-import dev.refundfence.engine.fence.RefundSchedule;
+import dev.refundfence.engine.refund.Schedule;
+import dev.refundfence.engine.types.Policy;
 import dev.refundfence.services.SchemaAccess;
 import dev.refundfence.services.Waits;
 import java.time.Duration;
@@ -115,7 +115,7 @@ public record PaymentRows(String caller, String paymentId, String providerPaymen
     private boolean shift(DSLContext sql, Duration by, Predicate<String> columns) {
         // A workflow's timer cannot be moved, so the dispatcher must wake the workflow at the new due time.
         sql.execute("UPDATE refund_jobs SET wake_at = NULL WHERE %s AND wake_at = next_run_at + INTERVAL %d SECOND"
-                .formatted(ofPayment(), RefundSchedule.WORKFLOW_HEAD_START.toSeconds()));
+                .formatted(ofPayment(), Schedule.WORKFLOW_HEAD_START.toSeconds()));
         conditions().forEach((table, where) -> shift(sql, table, where, by, columns));
         return true;
     }

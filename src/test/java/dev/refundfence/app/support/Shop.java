@@ -1,20 +1,18 @@
 package dev.refundfence.app.support;
-import dev.refundfence.engine.StoreFixture;
-import dev.refundfence.engine.types.Policy;
-import dev.refundfence.engine.Engine;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.app.cli.SigningInterceptor;
 import dev.refundfence.client.RefundClient;
 import dev.refundfence.core.Caller;
 import dev.refundfence.core.Money;
+import dev.refundfence.engine.Engine;
+import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.books.Payment;
 import dev.refundfence.engine.db.DatabaseLogin;
 import dev.refundfence.engine.db.Databases;
-import dev.refundfence.engine.db.Transactions;
-import dev.refundfence.engine.intake.PaymentIntake;
 import dev.refundfence.engine.report.ConsistencyCheck;
 import dev.refundfence.engine.report.ConsistencyCheck.Inconsistency;
+import dev.refundfence.engine.types.Policy;
 import dev.refundfence.services.SchemaAccess;
 import dev.refundfence.services.Stack;
 import dev.refundfence.services.Waits;

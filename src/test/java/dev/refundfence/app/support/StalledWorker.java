@@ -1,6 +1,6 @@
 package dev.refundfence.app.support;
 
-import static dev.refundfence.engine.fence.Claims.RateLimiter.UNLIMITED;
+import static dev.refundfence.engine.dispatch.RateLimiter.UNLIMITED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Caller;
@@ -8,8 +8,8 @@ import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.db.HeldStep;
-import dev.refundfence.engine.fence.Claims;
 import dev.refundfence.engine.intake.RefundIntake;
+import dev.refundfence.engine.worker.Claims;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.ValidRefundRequest;
 import java.util.UUID;

@@ -1,5 +1,4 @@
 package dev.refundfence.app.temporal;
-import dev.refundfence.engine.Engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,20 +9,8 @@ import dev.refundfence.activity.WorkflowRequests;
 import dev.refundfence.app.metrics.RefundScene;
 import dev.refundfence.app.startup.SharedTables;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.engine.StoreFixture;
-import dev.refundfence.engine.batch.Withdrawals;
-import dev.refundfence.engine.books.Payments;
-import dev.refundfence.engine.calls.ProviderCall;
-import dev.refundfence.engine.calls.ScriptedGateway;
-import dev.refundfence.engine.calls.WorkerSteps;
-import dev.refundfence.engine.db.Transactions;
-import dev.refundfence.engine.dispatch.ProviderControls;
-import dev.refundfence.engine.fence.FencedCalls;
-import dev.refundfence.engine.fence.FencedWrites;
-import dev.refundfence.engine.inbox.EvidenceInbox;
-import dev.refundfence.engine.intake.RefundRequests;
-import dev.refundfence.engine.intake.Registrations;
-import dev.refundfence.engine.intake.RejectedRequests;
+import dev.refundfence.engine.Engine;
+import dev.refundfence.engine.worker.ScriptedGateway;
 import dev.refundfence.services.Waits;
 import dev.refundfence.workflow.RefundWorkflowImpl;
 import dev.refundfence.workflow.contract.RefundResult;
@@ -52,7 +39,7 @@ class WorkersTest {
 
     private final RefundScene scene = new RefundScene();
     private final Engine engine = scene.engine;
-private final ScriptedGateway provider = scene.provider;
+    private final ScriptedGateway provider = scene.provider;
 
     @AutoClose("shutdownNow")
     private final WorkerFactory stopping = newWorkerFactory();
@@ -108,7 +95,7 @@ private final ScriptedGateway provider = scene.provider;
     }
 
     private RefundActivitiesImpl activities() {
-        
+
         return new RefundActivitiesImpl(
                 new WorkflowRequests(
                         new RequestVerifier(Map.of(), false), engine.refundRequests, engine.rejectedRequests),

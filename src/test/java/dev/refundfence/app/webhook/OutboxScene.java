@@ -1,7 +1,4 @@
 package dev.refundfence.app.webhook;
-import dev.refundfence.engine.calls.ScriptedGateway;
-import dev.refundfence.engine.types.Policy;
-import dev.refundfence.engine.Engine;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.app.startup.SharedTables;
@@ -10,13 +7,12 @@ import dev.refundfence.core.Caller;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
+import dev.refundfence.engine.Engine;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.books.Payment;
-import dev.refundfence.engine.books.outbox.EventOutbox;
 import dev.refundfence.engine.db.Databases;
 import dev.refundfence.engine.db.Transactions;
-import dev.refundfence.engine.intake.Cancellations;
-import dev.refundfence.engine.intake.PaymentIntake;
+import dev.refundfence.engine.worker.ScriptedGateway;
 import dev.refundfence.http.webhook.Receiver;
 import dev.refundfence.http.webhook.Relay;
 import dev.refundfence.http.webhook.WebhookSender;
@@ -33,14 +29,15 @@ final class OutboxScene implements AutoCloseable {
 
     private final HikariDataSource pool;
     final Engine engine;
-final Transactions transactions;
+    final Transactions transactions;
     final JdbcClient sql = SharedTables.SQL;
 
     OutboxScene() {
         SharedTables.empty();
         pool = Databases.pool(SharedTables.LOGIN, "outbox", 20);
-        engine = StoreFixture.builder(pool, new ScriptedGateway(LedgerContract.DEFAULT)).build();
-transactions = engine.transactions;
+        engine = StoreFixture.builder(pool, new ScriptedGateway(LedgerContract.DEFAULT))
+                .build();
+        transactions = engine.transactions;
     }
 
     /** The relay of one more instance. */
@@ -50,19 +47,14 @@ transactions = engine.transactions;
 
     /** A refund with a reason and labels that was accepted and then cancelled: two events. */
     void acceptedAndCancelled(String key) {
-        engine.paymentIntake
-                .register(new Payment(
-                        SHOP,
-                        "pay-" + key,
-                        new Payment.ProviderRef("ledger", "default", "w/" + key),
-                        new Money(1500, "TWD")));
+        engine.paymentIntake.register(new Payment(
+                SHOP, "pay-" + key, new Payment.ProviderRef("ledger", "default", "w/" + key), new Money(1500, "TWD")));
         RefundKey refund = new RefundKey(SHOP, new OperationKey(key));
-        engine.refundIntake
-                .accept(new ValidRefundRequest(
-                        refund,
-                        "pay-" + key,
-                        new Money(1500, "TWD"),
-                        new ValidRefundRequest.Extras("Ann Lee wants it", Map.of("mail", "ann@example.org"), false)));
+        engine.refundIntake.accept(new ValidRefundRequest(
+                refund,
+                "pay-" + key,
+                new Money(1500, "TWD"),
+                new ValidRefundRequest.Extras("Ann Lee wants it", Map.of("mail", "ann@example.org"), false)));
         engine.cancellations.cancel(refund);
     }
 

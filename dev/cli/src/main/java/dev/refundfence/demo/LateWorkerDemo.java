@@ -1,9 +1,6 @@
 package dev.refundfence.demo;
-import dev.refundfence.engine.calls.Providers;
-import dev.refundfence.engine.Engine;
-import javax.sql.DataSource;
 
-import static dev.refundfence.engine.fence.Claims.RateLimiter.UNLIMITED;
+import static dev.refundfence.engine.dispatch.RateLimiter.UNLIMITED;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.client.NewPayment;
@@ -13,18 +10,14 @@ import dev.refundfence.core.NextAction;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.demo.ExampleFile.ShopPayment;
+import dev.refundfence.engine.Engine;
 import dev.refundfence.engine.db.DatabaseLogin;
 import dev.refundfence.engine.db.Databases;
-import dev.refundfence.engine.db.Transactions;
-import dev.refundfence.engine.fence.Claims;
-import dev.refundfence.engine.fence.FencedCalls;
-import dev.refundfence.engine.fence.FencedWrites;
-import dev.refundfence.engine.fence.rules.CallResult;
-import dev.refundfence.engine.intake.DailyLimits;
-import dev.refundfence.engine.intake.RefundIntake;
-import dev.refundfence.engine.intake.SingleOperatorLimits;
-import dev.refundfence.engine.intake.WorkflowStart;
+import dev.refundfence.engine.evidence.StoreOutcome;
+import dev.refundfence.engine.refund.rules.CallResult;
 import dev.refundfence.engine.types.BeginCallResult;
+import dev.refundfence.engine.worker.FencedCalls;
+import dev.refundfence.engine.worker.Providers;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderSettings;
@@ -44,6 +37,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
+import javax.sql.DataSource;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
@@ -85,8 +79,12 @@ record LateWorkerDemo(Stack stack, DemoLedger ledger, ApplicationTables tables, 
 
     private boolean playStallingWorker(DataSource database, JdbcTemplate owner, RefundKey key) {
         ProviderGateway provider = openLedgerGateway();
-        Engine workerA = Engine.builder(database, new Providers(Map.of(PAYMENT.provider(), provider))).workerName("A").lease(LEASE).maxDelayAfterClaim(LEASE).build();
-FencedCalls calls = workerA.fencedCalls;
+        Engine workerA = Engine.builder(database, new Providers(Map.of(PAYMENT.provider(), provider)))
+                .workerName("A")
+                .lease(LEASE)
+                .maxDelayAfterClaim(LEASE)
+                .build();
+        FencedCalls calls = workerA.fencedCalls;
         // B's dispatcher reads this table before it hands out any refund. So B waits until A has claimed and sent.
         owner.execute("LOCK TABLES provider_rate_limits WRITE");
         workerA.refundIntake.accept(new ValidRefundRequest(key, PAYMENT_ID, AMOUNT, ValidRefundRequest.Extras.NONE));
@@ -105,7 +103,10 @@ FencedCalls calls = workerA.fencedCalls;
                 AMOUNT, fence.attempt());
         out.printf(
                 "  Worker A stalls before it records the response. Its claim expires after %s seconds...%n",
-                "" + Objects.requireNonNull(Objects.requireNonNull(claim.refund()).dueIn()).toSeconds());
+                ""
+                        + Objects.requireNonNull(
+                                        Objects.requireNonNull(claim.refund()).dueIn())
+                                .toSeconds());
 
         long deadline = System.nanoTime() + TIME_LIMIT.toNanos();
         while (!tables.refundState(PAYMENT_ID).equals("succeeded") && System.nanoTime() < deadline) {
@@ -115,12 +116,10 @@ FencedCalls calls = workerA.fencedCalls;
                 "  Worker B takes over, and checks with the ledger before sending anything (%s).%n",
                 String.join("; ", tables.describeProviderCalls(PAYMENT_ID)));
 
-        FencedCalls.StoreOutcome stored =
-                calls.store(new CallResult(key, fence, NextAction.SEND, sent.outcome(), sent.response()));
-        boolean kept = stored == FencedCalls.StoreOutcome.LATE;
+        StoreOutcome stored = calls.store(new CallResult(key, fence, NextAction.SEND, sent.outcome(), sent.response()));
+        boolean kept = stored == StoreOutcome.LATE;
         out.printf("  Worker A wakes up and stores its response: %s.%n", kept ? "kept as evidence" : stored);
-        WriteResult written =
-                workerA.fencedWrites.write(fence, Verdict.RESCHEDULE);
+        WriteResult written = workerA.fencedWrites.write(fence, Verdict.RESCHEDULE);
         boolean rejected = written.result() == WriteResult.Status.SUPERSEDED;
         out.printf(
                 "  Worker A writes its result as attempt %s: %s.%n",

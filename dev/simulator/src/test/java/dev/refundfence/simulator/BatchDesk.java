@@ -68,7 +68,8 @@ final class BatchDesk {
         product.tick();
         var file = new BatchUploads.FileInfo(
                 Product.SHOP, byOperator ? Desk.FIRST : null, "refunds.csv", List.of("operation_key"), ",");
-        return product.engine.batchUploads
+        return product.engine
+                .batchUploads
                 .upload(file, lines.iterator(), Sha256.hex("file " + ++uploads))
                 .batch()
                 .id();

@@ -1,21 +1,15 @@
 package dev.refundfence.simulator;
-import java.util.function.Function;
-import dev.refundfence.engine.Engine;
 
 import static dev.refundfence.simulator.Product.PROVIDER;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.core.Sha256;
+import dev.refundfence.engine.Engine;
 import dev.refundfence.engine.StoreFixture;
-import dev.refundfence.engine.batch.Withdrawals;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.PaymentBooks;
-import dev.refundfence.engine.db.Transactions;
-import dev.refundfence.engine.dispatch.ProviderControls;
 import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl;
-import dev.refundfence.engine.intake.SingleOperatorLimits;
 import dev.refundfence.engine.report.RefundDetails;
-import dev.refundfence.engine.report.RefundQueries;
 import dev.refundfence.engine.report.WorkList;
 import dev.refundfence.engine.review.OperatorPermissions;
 import dev.refundfence.engine.review.ProposalDetails;
@@ -43,6 +37,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -52,7 +47,8 @@ final class Desk {
     static final String FIRST = "ann";
     static final String SECOND = "bob";
 
-    static final Function<String, Set<OperatorPermissions.Role>> STAFF = StoreFixture.staff(Map.of(FIRST, Set.of(OperatorPermissions.Role.REVIEWER), SECOND, Set.of(OperatorPermissions.Role.APPROVER)));
+    static final Function<String, Set<OperatorPermissions.Role>> STAFF = StoreFixture.staff(Map.of(
+            FIRST, Set.of(OperatorPermissions.Role.REVIEWER), SECOND, Set.of(OperatorPermissions.Role.APPROVER)));
 
     /** What the reason of a case tells the person who reads it. */
     enum Topic {
@@ -206,21 +202,19 @@ final class Desk {
         this.product = product;
         engine = product.engine;
 
-        resolutions =
-                engine.resolutions;
+        resolutions = engine.resolutions;
     }
 
     /** The list as people see it. It is slow to read, so it is kept until anything else uses the database. */
     List<Case> inbox() {
         if (inboxAsOf != product.stage.transactions()) {
-            inbox = engine.workList
-                    .page(null, WorkList.SortOrder.AGE, 0, 100).stream()
-                            .map(item -> new Case(
-                                    Product.payment(item.paymentId()),
-                                    item.operationKey(),
-                                    item.reason(),
-                                    item.awaitingApproval()))
-                            .toList();
+            inbox = engine.workList.page(null, WorkList.SortOrder.AGE, 0, 100).stream()
+                    .map(item -> new Case(
+                            Product.payment(item.paymentId()),
+                            item.operationKey(),
+                            item.reason(),
+                            item.awaitingApproval()))
+                    .toList();
             inboxAsOf = product.stage.transactions();
         }
         return inbox;
@@ -347,10 +341,7 @@ final class Desk {
 
     boolean approve(long proposal) {
         product.tick();
-        String effect = engine.reviews
-                .proposals(List.of(proposal))
-                .getFirst()
-                .effect();
+        String effect = engine.reviews.proposals(List.of(proposal)).getFirst().effect();
         return resolutions.approve(proposal, effect, SECOND, Resolutions.DecisionMode.SINGLE)
                 instanceof ResolutionResult.Applied;
     }
@@ -377,8 +368,7 @@ final class Desk {
     /** Returns whether the refund is cancelled. */
     boolean cancel(Request request) {
         product.tick();
-        return engine.withdrawals.cancelAsOperator(Product.key(request), FIRST)
-                instanceof CancellationResult.Cancelled;
+        return engine.withdrawals.cancelAsOperator(Product.key(request), FIRST) instanceof CancellationResult.Cancelled;
     }
 
     /** The balance that the payment's page shows. */

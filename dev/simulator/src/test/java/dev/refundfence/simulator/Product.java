@@ -1,10 +1,6 @@
 package dev.refundfence.simulator;
-import java.util.function.Supplier;
-import dev.refundfence.engine.books.rules.Backoff;
-import dev.refundfence.engine.types.Policy;
-import dev.refundfence.engine.Engine;
 
-import static dev.refundfence.engine.fence.Claims.RateLimiter.UNLIMITED;
+import static dev.refundfence.engine.dispatch.RateLimiter.UNLIMITED;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.refundfence.core.Caller;
@@ -13,46 +9,23 @@ import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.engine.StoreFixture;
-import dev.refundfence.engine.batch.BatchProviders;
-import dev.refundfence.engine.batch.BatchRunner;
-import dev.refundfence.engine.batch.Withdrawals;
+import dev.refundfence.engine.Engine;
 import dev.refundfence.engine.books.Origin;
 import dev.refundfence.engine.books.Payments;
-import dev.refundfence.engine.calls.OutflowCalls;
-import dev.refundfence.engine.calls.PaymentReader;
-import dev.refundfence.engine.calls.ProviderCall;
-import dev.refundfence.engine.calls.Providers;
-import dev.refundfence.engine.calls.WorkerSteps;
-import dev.refundfence.engine.db.Transactions;
-import dev.refundfence.engine.dispatch.ProviderControls;
+import dev.refundfence.engine.books.rules.Backoff;
 import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl;
-import dev.refundfence.engine.fence.Claims;
-import dev.refundfence.engine.fence.ClosingSteps;
-import dev.refundfence.engine.fence.FencedCalls;
-import dev.refundfence.engine.fence.FencedWrites;
-import dev.refundfence.engine.fence.LowBalances;
-import dev.refundfence.engine.fence.RefundSchedule;
-import dev.refundfence.engine.inbox.DisputeInbox;
-import dev.refundfence.engine.inbox.EvidenceInbox;
-import dev.refundfence.engine.inbox.OrphanMatcher;
-import dev.refundfence.engine.inbox.OutflowLookups;
-import dev.refundfence.engine.inbox.WebhookInbox;
-import dev.refundfence.engine.intake.DailyLimits;
-import dev.refundfence.engine.intake.PaymentPreviews;
-import dev.refundfence.engine.intake.RefundIntake;
-import dev.refundfence.engine.intake.RefundRequests;
+import dev.refundfence.engine.evidence.WebhookInbox;
 import dev.refundfence.engine.intake.RegistrationResult;
-import dev.refundfence.engine.intake.Registrations;
-import dev.refundfence.engine.recovery.DataLossDetector;
-import dev.refundfence.engine.recovery.Recovery;
+import dev.refundfence.engine.refund.Schedule;
 import dev.refundfence.engine.report.ConsistencyCheck;
 import dev.refundfence.engine.types.HoldReason;
+import dev.refundfence.engine.types.Policy;
 import dev.refundfence.engine.types.Requester;
 import dev.refundfence.engine.types.WaitsFor;
+import dev.refundfence.engine.worker.ClosingSteps;
+import dev.refundfence.engine.worker.FencedCalls;
+import dev.refundfence.engine.worker.Providers;
 import dev.refundfence.provider.Json;
-import dev.refundfence.provider.PaymentQuery;
-import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
@@ -92,7 +65,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
-import javax.sql.DataSource;
+import java.util.function.Supplier;
 
 /**
  * The product as callers, providers and Temporal reach it. This class, {@link Desk}, {@link BatchDesk} and {@link Stage} are the only ones that know the
@@ -105,7 +78,10 @@ class Product {
     static final Caller SHOP = new Caller("shop");
 
     // Every currency has the same limits in minor units.
-    private static final Policy POLICY = Policy.DEFAULT.withApprovalAbove(inEachCurrency(Truth.THRESHOLD)).withDailyLimits(Map.of(SHOP.value(), inEachCurrency(Truth.DAILY_LIMIT))).withAloneLimits(Map.of(CURRENCY, Truth.ALONE_LIMIT), inEachCurrency(Truth.THRESHOLD));
+    private static final Policy POLICY = Policy.DEFAULT
+            .withApprovalAbove(inEachCurrency(Truth.THRESHOLD))
+            .withDailyLimits(Map.of(SHOP.value(), inEachCurrency(Truth.DAILY_LIMIT)))
+            .withAloneLimits(Map.of(CURRENCY, Truth.ALONE_LIMIT), inEachCurrency(Truth.THRESHOLD));
 
     private static final Caller STRANGER = new Caller("stranger");
     private static final String PAYMENT = "payment-";
@@ -243,15 +219,14 @@ class Product {
     final Api api;
     final Engine engine;
     final ProviderGateway gateway;
-    
 
     /** The newest first. */
     final List<Claim> grantedClaims = new ArrayList<>();
 
     private final Stage.Adapter adapter;
-    
-/** Whether the provider is being asked about a payment that is registered or previewed. */
-private boolean isRegistering;
+
+    /** Whether the provider is being asked about a payment that is registered or previewed. */
+    private boolean isRegistering;
 
     /** By key, what a workflow does next if its worker does not respond. */
     private final Map<String, ClosingStep> afterTimeout = new HashMap<>();
@@ -270,21 +245,31 @@ private boolean isRegistering;
         api = scenario.brand().api;
         adapter = stage.adapter(scenario);
         ProviderContract.HttpLimits limits = scenario.contract().httpLimits();
-// No rate limit, because the read quota waits by the real clock.
-ProviderContract contract = scenario.contract().with(new ProviderContract.HttpLimits(limits.connectTimeout(), limits.readTimeout(), 1e6));
-gateway = overNetwork(adapter.gateway(), contract, wire);
-engine = Engine.builder(stage.emptyDatabase(() -> truth.now), new Providers(Map.of(PROVIDER, gateway)))
-.policy(POLICY).operatorRoles(Desk.STAFF).lease(Backoff.longer(LEASE, contract.longestCallTimeout().plus(FencedCalls.MAX_DELAY_AFTER_CLAIM))).batchLease(Duration.ZERO).nanoClock(() -> 0).build();
-}
+        // No rate limit, because the read quota waits by the real clock.
+        ProviderContract contract = scenario.contract()
+                .with(new ProviderContract.HttpLimits(limits.connectTimeout(), limits.readTimeout(), 1e6));
+        gateway = overNetwork(adapter.gateway(), contract, wire);
+        engine = Engine.builder(stage.emptyDatabase(() -> truth.now), new Providers(Map.of(PROVIDER, gateway)))
+                .policy(POLICY)
+                .operatorRoles(Desk.STAFF)
+                .lease(Backoff.longer(LEASE, contract.longestCallTimeout().plus(FencedCalls.MAX_DELAY_AFTER_CLAIM)))
+                .batchLease(Duration.ZERO)
+                .nanoClock(() -> 0)
+                .build();
+    }
 
-/** Runs a step that may register payments. Its reads bypass the {@link Wire}, because the product may not keep what they show. */
-final <T> T registering(Supplier<T> step) {
-isRegistering = true;
-try { return step.get(); } finally { isRegistering = false; }
-}
+    /** Runs a step that may register payments. Its reads bypass the {@link Wire}, because the product may not keep what they show. */
+    final <T> T registering(Supplier<T> step) {
+        isRegistering = true;
+        try {
+            return step.get();
+        } finally {
+            isRegistering = false;
+        }
+    }
 
     // A proxy, so that a new kind of call crosses the same network. The rules see the contract's own timeouts.
-    
+
     private ProviderGateway overNetwork(ProviderGateway real, ProviderContract contract, Wire wire) {
         return (ProviderGateway) Proxy.newProxyInstance(
                 Product.class.getClassLoader(), new Class<?>[] {ProviderGateway.class}, (proxy, method, arguments) -> {
@@ -292,10 +277,10 @@ try { return step.get(); } finally { isRegistering = false; }
                         return contract;
                     }
                     // The simulated providers show no merchant's balance.
-if (method.getName().equals("balance")) {
-return null;
-}
-if (method.getName().equals("send")) {
+                    if (method.getName().equals("balance")) {
+                        return null;
+                    }
+                    if (method.getName().equals("send")) {
                         SendRequest send = (SendRequest) arguments[0];
                         wire.sendLeaves(send.key().operationKey().value(), send.providerPaymentId());
                     }
@@ -376,7 +361,7 @@ if (method.getName().equals("send")) {
                 request.isForAll,
                 seenBalance(request));
         Requester requester = operator == null ? Requester.SHOP : new Requester.Operator(operator);
-return switch (registering(() -> engine.refundRequests.accept(asked, requester))) {
+        return switch (registering(() -> engine.refundRequests.accept(asked, requester))) {
             case IntakeResult.Rejected rejected ->
                 switch (rejected.code()) {
                     case DAILY_LIMIT_EXCEEDED -> Acceptance.OVER_DAILY_LIMIT;
@@ -399,7 +384,6 @@ return switch (registering(() -> engine.refundRequests.accept(asked, requester))
         String query = "SELECT amount_minor FROM refund_jobs WHERE operation_key = '" + request.key + "'";
         return stage.observe(query, row -> row.getLong(1)).getFirst();
     }
-
 
     Cancellation cancel(Request request) {
         tick();
@@ -472,7 +456,8 @@ return switch (registering(() -> engine.refundRequests.accept(asked, requester))
     }
 
     Books books(int payment) {
-        return engine.payments.find(SHOP, paymentId(payment))
+        return engine.payments
+                .find(SHOP, paymentId(payment))
                 .map(stored -> new Books(stored.refundedMinor() + stored.externalMinor(), stored.reservedMinor()))
                 .orElse(new Books(0, 0));
     }
@@ -546,7 +531,7 @@ return switch (registering(() -> engine.refundRequests.accept(asked, requester))
             wakes = seen != null
                     && seen.timer() != null
                     && seen.timer().isBefore(row.at().plusSeconds(1))
-                    && !row.dispatchAt().isAfter(row.at().plus(RefundSchedule.WORKFLOW_HEAD_START));
+                    && !row.dispatchAt().isAfter(row.at().plus(Schedule.WORKFLOW_HEAD_START));
         } else {
             wakes = true;
         }
@@ -601,13 +586,17 @@ return switch (registering(() -> engine.refundRequests.accept(asked, requester))
     }
 
     Verdict call(ClaimResult claim) {
-        return engine.workerSteps.call(claim.fence(), claim.refund().nextAction()).verdict();
+        return engine.workerSteps
+                .call(claim.fence(), claim.refund().nextAction())
+                .verdict();
     }
 
     private void write(ClosingStep step) {
         WriteResult answer = ClosingSteps.follow(
                 step.verdict(),
-                verdict -> verdict == Verdict.SUPERSEDED ? WriteResult.SUPERSEDED : engine.workerSteps.write(step.fence(), verdict));
+                verdict -> verdict == Verdict.SUPERSEDED
+                        ? WriteResult.SUPERSEDED
+                        : engine.workerSteps.write(step.fence(), verdict));
         // Any other result may go to a stalled worker, whose workflow has continued without it.
         if (answer.result() == WriteResult.Status.APPLIED) {
             workflowSees(answer.refund());
@@ -649,8 +638,8 @@ return switch (registering(() -> engine.refundRequests.accept(asked, requester))
     /** An approver reports a top-up, and the sweep releases what has waited for one. */
     void reportTopUp() {
         tick();
-        engine.providerControls
-                .reportTopUp(PROVIDER, new ProviderControl.AuditInfo(Desk.SECOND, "the seller has paid in"));
+        engine.providerControls.reportTopUp(
+                PROVIDER, new ProviderControl.AuditInfo(Desk.SECOND, "the seller has paid in"));
         tick();
         engine.lowBalances.releaseToppedUp(100);
     }

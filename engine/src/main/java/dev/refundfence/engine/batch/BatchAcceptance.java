@@ -1,5 +1,4 @@
 package dev.refundfence.engine.batch;
-import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.BATCHES;
 import static dev.refundfence.engine.schema.Tables.BATCH_VERDICTS;
@@ -13,14 +12,15 @@ import dev.refundfence.engine.books.LockedPayment;
 import dev.refundfence.engine.books.Outflows;
 import dev.refundfence.engine.books.Payments.StoredPayment;
 import dev.refundfence.engine.db.Transactions;
-import dev.refundfence.engine.fence.Jobs;
-import dev.refundfence.engine.fence.Transitions;
+import dev.refundfence.engine.db.Tx;
 import dev.refundfence.engine.intake.PaymentIntake;
 import dev.refundfence.engine.intake.RefundIntake;
 import dev.refundfence.engine.intake.RegistrationResult;
+import dev.refundfence.engine.refund.Jobs;
+import dev.refundfence.engine.refund.Refund;
+import dev.refundfence.engine.refund.Transitions;
 import dev.refundfence.engine.schema.tables.records.BatchVerdictsRecord;
 import dev.refundfence.engine.schema.tables.records.BatchesRecord;
-import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.types.BatchPauseReason;
 import dev.refundfence.engine.types.BatchState;
 import dev.refundfence.engine.types.Requester;
@@ -48,7 +48,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param batch the batch's row, read without a lock before the step
  */
-record BatchAcceptance(Transactions transactions, RefundIntake intake, PaymentIntake paymentIntake, ProviderAccess providers, BatchesRecord batch) {
+record BatchAcceptance(
+        Transactions transactions,
+        RefundIntake intake,
+        PaymentIntake paymentIntake,
+        ProviderAccess providers,
+        BatchesRecord batch) {
 
     // Keep enough refunds in flight to stay busy during the runner's half-second sleep, one step of every other batch,
     // and the provider's response time. Keep no more than that, because refunds in flight can still be paid after a
@@ -183,10 +188,9 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake, PaymentIn
         BatchVerdictsRecord checked = line.checked();
         RegistrationResult registration = checked.getCapturedMinor() == null
                 ? null
-                : paymentIntake
-                        .registerIfUnknown(
-                                CheckedLine.paymentToRegister(batch.getCaller(), checked),
-                                !providers.payments().readsEachPayment(checked.getProvider()));
+                : paymentIntake.registerIfUnknown(
+                        CheckedLine.paymentToRegister(batch.getCaller(), checked),
+                        !providers.payments().readsEachPayment(checked.getProvider()));
         return transactions.run(tx -> {
             BatchesRecord row = lockIfUnchanged(tx);
             if (row == null || !line.stopWaiting(tx)) {
@@ -218,7 +222,7 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake, PaymentIn
                 && findRefund(tx, line) == null;
     }
 
-    private @Nullable RefundJobsRecord findRefund(Tx tx, CheckedLine line) {
+    private @Nullable Refund findRefund(Tx tx, CheckedLine line) {
         String key = Objects.requireNonNull(line.refundKey());
         return Jobs.findAll(tx, batch.getCaller(), List.of(key)).get(key);
     }
@@ -227,8 +231,7 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake, PaymentIn
      * Returns false if the line exceeds the daily limit; the transaction must then be rolled back. {@code registration} is null unless the
      * line carries its payment.
      */
-    private boolean storeRefundOrRejection(
-            Tx tx, CheckedLine line, @Nullable RegistrationResult registration) {
+    private boolean storeRefundOrRejection(Tx tx, CheckedLine line, @Nullable RegistrationResult registration) {
         var requester = new Requester.Batch(batch.getId(), batch.getUploadedBy(), batch.getApprovedBy() != null);
 
         switch (intake.acceptPreviewed(tx, toRefundRequest(line), requester, confirmedMinor(tx, line.checked()))) {

@@ -1,5 +1,4 @@
 package dev.refundfence.engine.batch;
-import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.BATCHES;
 import static dev.refundfence.engine.schema.Tables.BATCH_LINES;
@@ -21,7 +20,7 @@ import dev.refundfence.engine.books.rules.RemainingBalance;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.Inserts;
 import dev.refundfence.engine.db.Transactions;
-import dev.refundfence.engine.fence.Transitions;
+import dev.refundfence.engine.db.Tx;
 import dev.refundfence.engine.intake.PaymentPreviews;
 import dev.refundfence.engine.intake.PaymentPreviews.FetchResult;
 import dev.refundfence.engine.intake.RefreshResult;
@@ -30,11 +29,12 @@ import dev.refundfence.engine.intake.RegistrationResult;
 import dev.refundfence.engine.intake.RegistrationResult.RejectedException;
 import dev.refundfence.engine.intake.RejectionMessages;
 import dev.refundfence.engine.intake.Replays;
+import dev.refundfence.engine.refund.Refund;
+import dev.refundfence.engine.refund.Transitions;
 import dev.refundfence.engine.schema.tables.records.BatchLinesRecord;
 import dev.refundfence.engine.schema.tables.records.BatchVerdictsRecord;
 import dev.refundfence.engine.schema.tables.records.BatchesRecord;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
-import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.types.BatchState;
 import dev.refundfence.engine.types.LineVerdict;
 import dev.refundfence.refund.IntakeResult;
@@ -180,8 +180,8 @@ final class BatchCheck {
                 asksForAllByKey.keySet(),
                 (key, refund) -> SuccessorKeys.hasEndedUnpaid(refund)
                         || (asksForAllByKey.getOrDefault(key, false)
-                                && refund.getState() == RefundState.SUCCEEDED
-                                && !PaymentTables.asksForAll(refund))));
+                                && refund.state() == RefundState.SUCCEEDED
+                                && !refund.asksForAll())));
     }
 
     private SuccessorKeys.Latest latest(BatchLine.Request request) {
@@ -408,9 +408,9 @@ final class BatchCheck {
         verdict.setSeller(row.getSeller());
         verdict.setCurrency(Objects.requireNonNullElse(line.currency(), row.getCurrency()));
 
-        RefundJobsRecord stored = latest(line).refund();
+        Refund stored = latest(line).refund();
         Long amountMinor = line.amountMinor();
-        boolean isSettledByKey = stored != null && (amountMinor != null || PaymentTables.asksForAll(stored));
+        boolean isSettledByKey = stored != null && (amountMinor != null || stored.asksForAll());
         if (!isSettledByKey && payment.isWhollyRefunded()) {
             verdict.setAmountMinor(amountMinor);
             verdict.setVerdict(LineVerdict.ALREADY_REFUNDED);
@@ -433,7 +433,7 @@ final class BatchCheck {
         // Example: a file understated the payment as 20.00, and "all" paid that. The shop has since registered 45.00.
         if (amountMinor == null
                 && stored != null
-                && stored.getState() == RefundState.SUCCEEDED
+                && stored.state() == RefundState.SUCCEEDED
                 && intake.remainingBalanceMinor(row) > payment.earlierLinesMinor) {
             CheckedLine.markRejected(
                     verdict,
@@ -443,7 +443,7 @@ final class BatchCheck {
             return;
         }
         if (amountMinor == null) {
-            amountMinor = stored == null ? resolveAmountAll(payment, verdict) : stored.getAmountMinor();
+            amountMinor = stored == null ? resolveAmountAll(payment, verdict) : Long.valueOf(stored.amountMinor());
         }
         if (amountMinor == null) {
             return;
@@ -544,7 +544,9 @@ final class BatchCheck {
         } else {
             // This applies only to a specific amount, because "all" already takes earlier refunds into account.
             if (DuplicateRule.isPossibleDuplicate(
-                    payments.externalMinor(payment), minor, transactions.policy().duplicateThresholdPercent())) {
+                    payments.externalMinor(payment),
+                    minor,
+                    transactions.policy().duplicateThresholdPercent())) {
                 warnings.add(LineWarning.MAY_BE_PAID);
             }
             if (!export.hasItem() && payments.hasEarlierLine(paymentId, minor)) {

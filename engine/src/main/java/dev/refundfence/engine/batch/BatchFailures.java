@@ -1,12 +1,13 @@
 package dev.refundfence.engine.batch;
-import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.BATCH_VERDICTS;
 import static dev.refundfence.engine.schema.Tables.PAYMENTS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
+import dev.refundfence.engine.db.Tx;
+import dev.refundfence.engine.refund.Jobs;
+import dev.refundfence.engine.refund.Refund;
 import dev.refundfence.engine.schema.tables.records.BatchesRecord;
-import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.types.Lane;
 import dev.refundfence.engine.types.WaitsFor;
 import dev.refundfence.provider.ReviewReason;
@@ -147,7 +148,7 @@ record BatchFailures(Tx tx, BatchesRecord batch) {
      * results, such as Stripe, causes no delay.
      */
     boolean isTrialUndecided(Instant now) {
-        List<RefundJobsRecord> trial = readTrialRefunds();
+        List<Refund> trial = readTrialRefunds();
         long undecided = TRIAL_LINES
                 - trial.size()
                 + trial.stream()
@@ -166,29 +167,28 @@ record BatchFailures(Tx tx, BatchesRecord batch) {
     }
 
     /** The batch's first refunds, at most {@link #TRIAL_LINES}. */
-    List<RefundJobsRecord> readTrialRefunds() {
+    List<Refund> readTrialRefunds() {
         return tx.selectFrom(REFUND_JOBS.forceIndex("ix_refund_jobs_batch_created"))
                 .where(REFUND_JOBS.BATCH_ID.eq(batch.getId()))
                 .orderBy(REFUND_JOBS.CREATED_AT)
                 .limit(TRIAL_LINES)
-                .fetch();
+                .fetch(Jobs::toRefund);
     }
 
-    private static boolean awaitsFirstTry(RefundJobsRecord refund) {
-        return switch (refund.getState()) {
-            case RUNNING -> refund.getAttempt() == 1;
-            case READY ->
-                refund.getAttempt() == 0 && (refund.getLane() == Lane.ADMITTED || refund.getLane() == Lane.BULK);
+    private static boolean awaitsFirstTry(Refund refund) {
+        return switch (refund.state()) {
+            case RUNNING -> refund.attempt() == 1;
+            case READY -> refund.attempt() == 0 && (refund.lane() == Lane.ADMITTED || refund.lane() == Lane.BULK);
             case MANUAL_REVIEW, SUCCEEDED, FAILED, RETURNED, CANCELLED, PAID_ANOTHER_WAY -> false;
         };
     }
 
-    private static boolean awaitsResult(RefundJobsRecord refund, Instant now) {
-        boolean isUnderWay = refund.getState() == RefundState.RUNNING
-                || (refund.getState() == RefundState.READY
-                        && !(refund.getWaitsFor() instanceof WaitsFor.Held)
-                        && !WaitsFor.forSeller().contains(refund.getWaitsFor()));
-        Instant sentAt = Objects.requireNonNullElse(refund.getFirstSentAt(), refund.getCreatedAt());
+    private static boolean awaitsResult(Refund refund, Instant now) {
+        boolean isUnderWay = refund.state() == RefundState.RUNNING
+                || (refund.state() == RefundState.READY
+                        && !(refund.waitsFor() instanceof WaitsFor.Held)
+                        && !WaitsFor.forSeller().contains(refund.waitsFor()));
+        Instant sentAt = Objects.requireNonNullElse(refund.firstSentAt(), refund.createdAt());
         return isUnderWay && now.isBefore(sentAt.plus(MAX_WAIT_FOR_RESULT));
     }
 }

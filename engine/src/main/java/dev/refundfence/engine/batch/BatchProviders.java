@@ -1,10 +1,10 @@
 package dev.refundfence.engine.batch;
 
 import dev.refundfence.core.Money;
-import dev.refundfence.engine.calls.Providers;
 import dev.refundfence.engine.dispatch.ProviderControls;
-import dev.refundfence.engine.fence.rules.SendRules;
 import dev.refundfence.engine.intake.PaymentPreviews;
+import dev.refundfence.engine.refund.rules.SendRules;
+import dev.refundfence.engine.worker.Providers;
 import dev.refundfence.provider.ProviderGateway;
 import org.jspecify.annotations.Nullable;
 

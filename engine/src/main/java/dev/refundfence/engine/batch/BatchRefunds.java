@@ -5,7 +5,7 @@ import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.intake.Cancellations;
-import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.engine.refund.Refund;
 import dev.refundfence.engine.types.WaitsFor;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
@@ -32,7 +32,7 @@ final class BatchRefunds {
     /** The failure code of a refund that was cancelled because its batch was. */
     private static final String BATCH_CANCELLED = "batch_cancelled";
 
-    static final Table<RefundJobsRecord> BY_STATUS = REFUND_JOBS.forceIndex("ix_refund_jobs_batch");
+    static final Table<?> BY_STATUS = REFUND_JOBS.forceIndex("ix_refund_jobs_batch");
 
     private static final int CANCELS_PER_STEP = 300;
 
@@ -60,8 +60,8 @@ final class BatchRefunds {
 
     private BatchRefunds() {}
 
-    static boolean wasCancelledWithBatch(RefundJobsRecord refund) {
-        return BATCH_CANCELLED.equals(refund.getFailureCode());
+    static boolean wasCancelledWithBatch(Refund refund) {
+        return BATCH_CANCELLED.equals(refund.failureCode());
     }
 
     static Condition isOpen(long batchId) {
@@ -92,7 +92,7 @@ final class BatchRefunds {
                         REFUND_JOBS.REVIEW_REASON.ne(ReviewReason.OUTCOME_UNKNOWN)))
                 .orderBy(REFUND_JOBS.ID.desc())
                 .fetch(REFUND_JOBS.ID));
-        
+
         int cancelled = 0;
         for (long id : candidates) {
             CancellationResult result = cancellations.cancelAsRequester(id, "batch " + batchId, BATCH_CANCELLED);

@@ -1,5 +1,4 @@
 package dev.refundfence.engine.batch;
-import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.BATCHES;
 import static dev.refundfence.engine.schema.Tables.BATCH_VERDICTS;
@@ -9,11 +8,12 @@ import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.Transactions;
-import dev.refundfence.engine.fence.WaitingRefunds;
+import dev.refundfence.engine.db.Tx;
 import dev.refundfence.engine.intake.DailyLimits;
+import dev.refundfence.engine.refund.Refund;
+import dev.refundfence.engine.refund.WaitingRefunds;
 import dev.refundfence.engine.schema.tables.records.BatchVerdictsRecord;
 import dev.refundfence.engine.schema.tables.records.BatchesRecord;
-import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.types.BatchState;
 import dev.refundfence.engine.types.LineVerdict;
 import dev.refundfence.refund.RefundState;
@@ -344,14 +344,14 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
      * @param afterLine the {@link LineResult#line} of the previous page's last line; 0 for the first page
      */
     public List<LineResult> lines(long id, @Nullable LineVerdict verdict, int afterLine, int limit) {
-        return transactions.read(tx ->
-                toResults(tx, fetchBatchRow(tx, id), CheckedLine.readPage(tx, id, verdict, afterLine, limit)));
+        return transactions.read(
+                tx -> toResults(tx, fetchBatchRow(tx, id), CheckedLine.readPage(tx, id, verdict, afterLine, limit)));
     }
 
     /** As {@link #lines}, for the payable lines that have this warning. */
     public List<LineResult> linesWithWarning(long id, LineWarning warning, int afterLine, int limit) {
-        return transactions.read(tx ->
-                toResults(tx, fetchBatchRow(tx, id), CheckedLine.readWarned(tx, id, warning, afterLine, limit)));
+        return transactions.read(
+                tx -> toResults(tx, fetchBatchRow(tx, id), CheckedLine.readWarned(tx, id, warning, afterLine, limit)));
     }
 
     /** As {@link #lines}, for the lines that were withdrawn before or after they became refunds. May read all lines of the batch. */
@@ -372,7 +372,7 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
     /** {@code latest} is null if the line has no valid key. */
     static LineResult toResult(BatchesRecord batch, CheckedLine line, SuccessorKeys.@Nullable Latest latest) {
         BatchVerdictsRecord checked = line.checked();
-        RefundJobsRecord refund = latest == null
+        Refund refund = latest == null
                 ? null
                 : switch (line.verdict()) {
                     case REJECTED, ALREADY_REFUNDED, LEFT_OUT, WITHDRAWN -> null;
@@ -387,17 +387,17 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
             outcome = LineResult.Outcome.WITHDRAWN;
         } else if (!line.verdict().isPayable()) {
             outcome = outcomeOfUnpayable(line.verdict());
-        } else if (refund != null && batch.getId().equals(refund.getBatchId())) {
-            outcome = LineResult.Outcome.of(refund.getBatchStatus());
+        } else if (refund != null && batch.getId().equals(refund.batchId())) {
+            outcome = LineResult.Outcome.of(refund.batchStatus());
         } else {
             outcome = outcomeOfUnaccepted(batch);
         }
         String code = checked.getCode();
         String message = checked.getMessage();
         if (refund != null) {
-            code = refund.getFailureCode() == null
-                    ? LowerCaseEnum.wordOrNull(refund.getReviewReason())
-                    : refund.getFailureCode();
+            code = refund.failureCode() == null
+                    ? LowerCaseEnum.wordOrNull(refund.reviewReason())
+                    : refund.failureCode();
         }
         if (outcome == LineResult.Outcome.WITHDRAWN) {
             message = "operation_key: the caller or an operator cancelled this key, so no batch can refund it";
@@ -418,18 +418,18 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
                 outcome,
                 code,
                 message,
-                refund == null ? null : refund.getState(),
-                refund == null ? null : refund.getProviderRefundId());
+                refund == null ? null : refund.state(),
+                refund == null ? null : refund.providerRefundId());
     }
 
-    private static @Nullable String explainRefund(CheckedLine line, RefundJobsRecord latest) {
-        if (latest.getState() == RefundState.FAILED || latest.getState() == RefundState.CANCELLED) {
+    private static @Nullable String explainRefund(CheckedLine line, Refund latest) {
+        if (latest.state() == RefundState.FAILED || latest.state() == RefundState.CANCELLED) {
             return "operation_key: the refund with this key is in state "
-                    + latest.getState().word() + "; if the money is still owed, check the batch again";
+                    + latest.state().word() + "; if the money is still owed, check the batch again";
         }
-        if (!latest.getOperationKey().equals(line.key())) {
+        if (!latest.operationKey().equals(line.key())) {
             return "operation_key: an earlier refund already used this key, so the line was submitted as "
-                    + latest.getOperationKey();
+                    + latest.operationKey();
         }
         return line.verdict() == LineVerdict.KNOWN
                 ? "operation_key: this refund was already requested, so it will not be paid a second time"

@@ -1,10 +1,10 @@
 package dev.refundfence.engine.batch;
-import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.BATCHES;
 
 import dev.refundfence.core.Truncate;
 import dev.refundfence.engine.db.DatabaseClock;
+import dev.refundfence.engine.db.Tx;
 import dev.refundfence.engine.schema.tables.records.BatchesRecord;
 import dev.refundfence.engine.types.BatchPauseReason;
 import dev.refundfence.engine.types.BatchState;
@@ -57,8 +57,7 @@ final class BatchRows {
         row.update();
     }
 
-    static void changeToPaused(
-            Tx tx, BatchesRecord row, BatchPauseReason pause, String actor, @Nullable String note) {
+    static void changeToPaused(Tx tx, BatchesRecord row, BatchPauseReason pause, String actor, @Nullable String note) {
         row.setPause(pause);
         changeState(tx, row, BatchState.PAUSED, actor, note);
     }

@@ -1,14 +1,14 @@
 package dev.refundfence.engine.batch;
-import dev.refundfence.engine.intake.PaymentIntake;
-import dev.refundfence.engine.intake.Cancellations;
 
 import static dev.refundfence.engine.schema.Tables.BATCHES;
 
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.RecoveryMode;
 import dev.refundfence.engine.db.Transactions;
-import dev.refundfence.engine.fence.Transitions;
+import dev.refundfence.engine.intake.Cancellations;
+import dev.refundfence.engine.intake.PaymentIntake;
 import dev.refundfence.engine.intake.RefundIntake;
+import dev.refundfence.engine.refund.Transitions;
 import dev.refundfence.engine.schema.tables.records.BatchesRecord;
 import dev.refundfence.engine.types.BatchState;
 import dev.refundfence.sql.TransactionResult;
@@ -38,18 +38,25 @@ public final class BatchRunner {
 
     private final Transactions transactions;
     private final RefundIntake intake;
-private final PaymentIntake paymentIntake;
-private final Cancellations cancellations;
-private final BatchUploads uploads;
+    private final PaymentIntake paymentIntake;
+    private final Cancellations cancellations;
+    private final BatchUploads uploads;
     private final ProviderAccess providers;
     private final Duration lease;
     private final String runnerId = UUID.randomUUID().toString();
 
     /** Other runners leave a batch alone for {@code lease} after this one has advanced it. That saves work; safety does not need it. */
-    public BatchRunner(Transactions transactions, RefundIntake intake, PaymentIntake paymentIntake, Cancellations cancellations, BatchUploads uploads, ProviderAccess providers, Duration lease) {
-this.paymentIntake = paymentIntake;
-this.cancellations = cancellations;
-this.uploads = uploads;
+    public BatchRunner(
+            Transactions transactions,
+            RefundIntake intake,
+            PaymentIntake paymentIntake,
+            Cancellations cancellations,
+            BatchUploads uploads,
+            ProviderAccess providers,
+            Duration lease) {
+        this.paymentIntake = paymentIntake;
+        this.cancellations = cancellations;
+        this.uploads = uploads;
         this.transactions = transactions;
         this.intake = intake;
         this.providers = providers;

@@ -1,14 +1,13 @@
 package dev.refundfence.engine.batch;
-import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.PROVIDER_CONTROLS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.engine.books.outbox.OutboxWriter;
 import dev.refundfence.engine.db.DatabaseClock;
-import dev.refundfence.engine.db.Transactions;
-import dev.refundfence.engine.fence.LowBalances;
-import dev.refundfence.engine.fence.Transitions;
+import dev.refundfence.engine.db.Tx;
+import dev.refundfence.engine.dispatch.LowBalances;
+import dev.refundfence.engine.refund.Transitions;
 import dev.refundfence.engine.schema.tables.records.BatchesRecord;
 import dev.refundfence.engine.types.BatchPauseReason;
 import dev.refundfence.engine.types.BatchState;
@@ -95,7 +94,8 @@ record BatchStateMonitor(Tx tx, BatchesRecord row) {
 
     private boolean pause(BatchPauseReason pause, @Nullable String note) {
         BatchRows.changeToPaused(tx, row, pause, Transitions.SYSTEM_ACTOR, note);
-        tx.afterCommit(() -> LOG.warn("batch_paused: batch {} was paused automatically: {}", row.getId(), pause.word()));
+        tx.afterCommit(
+                () -> LOG.warn("batch_paused: batch {} was paused automatically: {}", row.getId(), pause.word()));
         return true;
     }
 

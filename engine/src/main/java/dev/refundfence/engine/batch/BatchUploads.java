@@ -1,5 +1,4 @@
 package dev.refundfence.engine.batch;
-import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.BATCHES;
 import static dev.refundfence.engine.schema.Tables.BATCH_LINES;
@@ -11,7 +10,8 @@ import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.Inserts;
 import dev.refundfence.engine.db.OperatorActions;
 import dev.refundfence.engine.db.Transactions;
-import dev.refundfence.engine.fence.Transitions;
+import dev.refundfence.engine.db.Tx;
+import dev.refundfence.engine.refund.Transitions;
 import dev.refundfence.engine.schema.tables.records.BatchLinesRecord;
 import dev.refundfence.engine.schema.tables.records.BatchesRecord;
 import dev.refundfence.engine.types.BatchState;

@@ -1,6 +1,4 @@
 package dev.refundfence.engine.batch;
-import dev.refundfence.engine.db.Tx;
-import dev.refundfence.engine.intake.Cancellations;
 
 import static dev.refundfence.engine.schema.Tables.BATCHES;
 import static dev.refundfence.engine.schema.Tables.BATCH_VERDICTS;
@@ -12,7 +10,9 @@ import dev.refundfence.engine.db.OperatorActions;
 import dev.refundfence.engine.db.RecoveryMode;
 import dev.refundfence.engine.db.RecoveryModeException;
 import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.db.Tx;
 import dev.refundfence.engine.db.VisibleCallers;
+import dev.refundfence.engine.intake.Cancellations;
 import dev.refundfence.engine.review.OperatorPermissions;
 import dev.refundfence.engine.schema.tables.records.BatchesRecord;
 import dev.refundfence.engine.types.BatchPauseReason;
@@ -376,11 +376,7 @@ public record Batches(Transactions transactions, Cancellations cancellations, Op
 
     /** Does nothing if {@code operator} is null, because callers' commands are not written to the audit log. */
     static void auditIfByOperator(
-            Tx tx,
-            BatchesRecord row,
-            @Nullable String operator,
-            OperatorActions.Kind kind,
-            @Nullable String reason) {
+            Tx tx, BatchesRecord row, @Nullable String operator, OperatorActions.Kind kind, @Nullable String reason) {
         if (operator != null) {
             String detail = "batch " + row.getId() + " of " + row.getCaller() + ", " + row.getLineCount() + " lines"
                     + BatchRows.totals(row).stream()

@@ -1,5 +1,4 @@
 package dev.refundfence.engine.batch;
-import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.BATCH_LINES;
 import static dev.refundfence.engine.schema.Tables.BATCH_VERDICTS;
@@ -8,6 +7,7 @@ import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 import dev.refundfence.core.Caller;
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.books.Payment;
+import dev.refundfence.engine.db.Tx;
 import dev.refundfence.engine.schema.tables.records.BatchLinesRecord;
 import dev.refundfence.engine.schema.tables.records.BatchVerdictsRecord;
 import dev.refundfence.engine.types.LineVerdict;
@@ -27,8 +27,7 @@ record CheckedLine(BatchLinesRecord uploaded, BatchVerdictsRecord checked) {
     }
 
     /** At most {@code limit} lines after {@code afterLine}, in the file's order. A null verdict selects all. */
-    static List<CheckedLine> readPage(
-            Tx tx, long batchId, @Nullable LineVerdict verdict, int afterLine, int limit) {
+    static List<CheckedLine> readPage(Tx tx, long batchId, @Nullable LineVerdict verdict, int afterLine, int limit) {
         return read(
                 tx,
                 verdict == null ? "PRIMARY" : "ix_batch_verdicts_verdict",

@@ -1,5 +1,4 @@
 package dev.refundfence.engine.batch;
-import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.BATCH_VERDICTS;
 import static dev.refundfence.engine.schema.Tables.PAYMENTS;
@@ -14,6 +13,7 @@ import dev.refundfence.engine.books.Payments.StoredPayment;
 import dev.refundfence.engine.books.rules.CompleteBooks;
 import dev.refundfence.engine.books.rules.RemainingBalance;
 import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.db.Tx;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import dev.refundfence.engine.types.LineVerdict;
 import dev.refundfence.engine.types.Requester;

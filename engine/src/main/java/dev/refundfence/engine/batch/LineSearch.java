@@ -1,5 +1,4 @@
 package dev.refundfence.engine.batch;
-import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.BATCHES;
 import static dev.refundfence.engine.schema.Tables.BATCH_LINES;
@@ -14,9 +13,10 @@ import dev.refundfence.engine.batch.FoundLine.Position;
 import dev.refundfence.engine.batch.FoundLine.Status;
 import dev.refundfence.engine.db.CaseInsensitiveLookup;
 import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.db.Tx;
 import dev.refundfence.engine.db.VisibleCallers;
+import dev.refundfence.engine.refund.Refund;
 import dev.refundfence.engine.schema.tables.records.BatchesRecord;
-import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.types.BatchState;
 import dev.refundfence.engine.types.LineVerdict;
 import java.time.Instant;
@@ -112,10 +112,7 @@ public record LineSearch(Transactions transactions) {
             List<List<Position>> ranges = List.of(
                     readRange(tx, "ix_batch_verdicts_payment", BATCH_VERDICTS.PAYMENT_ID, List.of(paymentId)),
                     readRange(
-                            tx,
-                            "ix_batch_verdicts_provider_payment",
-                            BATCH_VERDICTS.PROVIDER_PAYMENT_ID,
-                            providerIds));
+                            tx, "ix_batch_verdicts_provider_payment", BATCH_VERDICTS.PROVIDER_PAYMENT_ID, providerIds));
             return readMatches(
                     tx, ranges, BATCHES.CALLER.eq(caller.value()).and(VisibleCallers.condition(BATCHES.CALLER)));
         });
@@ -212,8 +209,7 @@ public record LineSearch(Transactions transactions) {
     }
 
     /** {@code batches} has the batch of each position. */
-    private static List<FoundLine> readLines(
-            Tx tx, List<Position> positions, Map<Long, BatchesRecord> batches) {
+    private static List<FoundLine> readLines(Tx tx, List<Position> positions, Map<Long, BatchesRecord> batches) {
         if (positions.isEmpty()) {
             return List.of();
         }
@@ -292,8 +288,8 @@ public record LineSearch(Transactions transactions) {
 
         /** {@code latest} is null if the line has no valid key, and {@code current} also if no started batch lists that key. */
         FoundLine toFoundLine(SuccessorKeys.@Nullable Latest latest, @Nullable Listing current) {
-            RefundJobsRecord refund = latest == null ? null : latest.lastRefund();
-            RefundJobsRecord own = refund != null && isRequestedBy(refund) ? refund : null;
+            Refund refund = latest == null ? null : latest.lastRefund();
+            Refund own = refund != null && isRequestedBy(refund) ? refund : null;
             Position replacement = current != null && isReplacedBy(current) ? current.position() : null;
             boolean isKeyTaken = refund != null && own == null;
             Status status;
@@ -314,18 +310,18 @@ public record LineSearch(Transactions transactions) {
                     result,
                     status,
                     own != null && status == Status.REQUESTED
-                            ? new FoundLine.Refund(refundKey(own.getCaller(), own.getOperationKey()), own.getState())
+                            ? new FoundLine.Refund(refundKey(own.caller(), own.operationKey()), own.state())
                             : null,
                     status == Status.REPLACED ? replacement : null,
                     result.hasOwnKey() && !isKeyTaken);
         }
 
         /** A refund of 4.50 under the line's key is not the refund of a line of 45.00. */
-        private boolean isRequestedBy(RefundJobsRecord refund) {
+        private boolean isRequestedBy(Refund refund) {
             return row.verdict() == LineVerdict.KNOWN
-                    || (row.verdict().isPayable() && batch.getId().equals(refund.getBatchId()))
-                    || (refund.getPaymentId().equals(row.checked().getPaymentId())
-                            && refund.getAmountMinor().equals(row.checked().getAmountMinor()));
+                    || (row.verdict().isPayable() && batch.getId().equals(refund.batchId()))
+                    || (refund.paymentId().equals(row.checked().getPaymentId())
+                            && Objects.equals(row.checked().getAmountMinor(), refund.amountMinor()));
         }
 
         private boolean isWaiting() {

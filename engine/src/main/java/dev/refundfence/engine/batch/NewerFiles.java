@@ -1,10 +1,10 @@
 package dev.refundfence.engine.batch;
-import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.BATCHES;
 import static dev.refundfence.engine.schema.Tables.BATCH_LINES;
 import static dev.refundfence.engine.schema.Tables.BATCH_VERDICTS;
 
+import dev.refundfence.engine.db.Tx;
 import dev.refundfence.engine.schema.tables.records.BatchesRecord;
 import java.util.List;
 import java.util.Map;

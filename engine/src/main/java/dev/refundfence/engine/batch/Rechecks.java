@@ -1,11 +1,11 @@
 package dev.refundfence.engine.batch;
-import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.BATCHES;
 
 import dev.refundfence.engine.db.Inserts;
 import dev.refundfence.engine.db.Transactions;
-import dev.refundfence.engine.fence.Transitions;
+import dev.refundfence.engine.db.Tx;
+import dev.refundfence.engine.refund.Transitions;
 import dev.refundfence.engine.schema.tables.records.BatchLinesRecord;
 import dev.refundfence.engine.schema.tables.records.BatchesRecord;
 import dev.refundfence.engine.types.BatchState;

@@ -1,11 +1,11 @@
 package dev.refundfence.engine.batch;
-import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.OPERATION_KEYS;
 
-import dev.refundfence.engine.fence.Jobs;
+import dev.refundfence.engine.db.Tx;
 import dev.refundfence.engine.intake.UnpaidItems;
-import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.engine.refund.Jobs;
+import dev.refundfence.engine.refund.Refund;
 import dev.refundfence.refund.RefundState;
 import java.util.Collection;
 import java.util.HashMap;
@@ -33,15 +33,15 @@ final class SuccessorKeys {
      * @param isWithdrawn whether {@code key} was cancelled on its own, before or after its request
      * @param usedUp the refunds under the keys before it, the oldest first
      */
-    record Latest(String key, @Nullable RefundJobsRecord refund, boolean isWithdrawn, List<RefundJobsRecord> usedUp) {
+    record Latest(String key, @Nullable Refund refund, boolean isWithdrawn, List<Refund> usedUp) {
 
         /** The refund under {@code key}, or else the last one before it; null if there is neither. */
         @Nullable
-        RefundJobsRecord lastRefund() {
+        Refund lastRefund() {
             return refund != null || usedUp.isEmpty() ? refund : usedUp.getLast();
         }
 
-        private Latest after(RefundJobsRecord predecessor) {
+        private Latest after(Refund predecessor) {
             return new Latest(
                     key,
                     refund,
@@ -55,16 +55,16 @@ final class SuccessorKeys {
     }
 
     /** Whether the refund has failed, has come back, was rejected or was cancelled with its batch. A withdrawn one has no successor. */
-    static boolean hasEndedUnpaid(RefundJobsRecord refund) {
-        return switch (refund.getState()) {
+    static boolean hasEndedUnpaid(Refund refund) {
+        return switch (refund.state()) {
             case FAILED, RETURNED -> true;
             case CANCELLED -> !isWithdrawn(refund);
             case READY, RUNNING, MANUAL_REVIEW, SUCCEEDED, PAID_ANOTHER_WAY -> false;
         };
     }
 
-    private static boolean isWithdrawn(RefundJobsRecord refund) {
-        return refund.getState() == RefundState.CANCELLED && refund.getFailureCode() == null;
+    private static boolean isWithdrawn(Refund refund) {
+        return refund.state() == RefundState.CANCELLED && refund.failureCode() == null;
     }
 
     /** Has an entry for each of {@code keys}. A key is used up if its refund has ended unpaid. */
@@ -74,7 +74,7 @@ final class SuccessorKeys {
 
     /** {@code isUsedUp} gets one of {@code keys}, and the refund under that key or under one of its successors. */
     static Map<String, Latest> findLatest(
-            Tx tx, String caller, Collection<String> keys, BiPredicate<String, RefundJobsRecord> isUsedUp) {
+            Tx tx, String caller, Collection<String> keys, BiPredicate<String, Refund> isUsedUp) {
         if (keys.isEmpty()) {
             return new HashMap<>();
         }
@@ -83,11 +83,11 @@ final class SuccessorKeys {
                 .from(OPERATION_KEYS)
                 .where(OPERATION_KEYS.CALLER.eq(caller), OPERATION_KEYS.OPERATION_KEY.in(keys))
                 .fetchSet(OPERATION_KEYS.OPERATION_KEY);
-        Map<String, RefundJobsRecord> refunds = Jobs.findAll(tx, caller, List.copyOf(keys));
+        Map<String, Refund> refunds = Jobs.findAll(tx, caller, List.copyOf(keys));
         Map<String, Latest> latest = new HashMap<>();
         Map<String, String> keyBySuccessor = new HashMap<>();
         for (String key : keys) {
-            RefundJobsRecord refund = refunds.get(key);
+            Refund refund = refunds.get(key);
             if (refund != null && isUsedUp.test(key, refund)) {
                 keyBySuccessor.put(after(key), key);
             } else {

@@ -1,9 +1,9 @@
 package dev.refundfence.engine.batch;
 
 import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.refund.Refund;
 import dev.refundfence.engine.schema.tables.records.BatchLinesRecord;
 import dev.refundfence.engine.schema.tables.records.BatchesRecord;
-import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.types.LineVerdict;
 import dev.refundfence.refund.RefundState;
 import java.time.Instant;
@@ -83,8 +83,8 @@ record UnpaidLines(Transactions transactions, BatchesRecord batch) {
             NewerFiles newerFiles = isPreview ? NewerFiles.NONE : NewerFiles.read(tx, batch, lines);
             for (CheckedLine line : lines) {
                 SuccessorKeys.Latest latest = byKey.get(line.refundKey());
-                RefundJobsRecord refund = latest == null ? null : latest.lastRefund();
-                hasOpenRefund |= refund != null && refund.getClosedAt() == null;
+                Refund refund = latest == null ? null : latest.lastRefund();
+                hasOpenRefund |= refund != null && refund.closedAt() == null;
                 boolean isWithdrawn = latest != null && latest.isWithdrawn();
                 Instant endedAt = line.verdict().mayBeOwed()
                         ? endedAt(refund)
@@ -101,22 +101,22 @@ record UnpaidLines(Transactions transactions, BatchesRecord batch) {
      * A line of 45.00 is not paid by 4.50 under its key. A refund that has its own item in the inbox counts, such as one that has come
      * back, or the shop's failed refund under the line's key.
      */
-    private static boolean isPaidBy(@Nullable RefundJobsRecord refund, CheckedLine line) {
+    private static boolean isPaidBy(@Nullable Refund refund, CheckedLine line) {
         if (refund == null
-                || (refund.getState() == RefundState.FAILED && refund.getWaitsFor() == null)
-                || refund.getState() == RefundState.CANCELLED) {
+                || (refund.state() == RefundState.FAILED && refund.waitsFor() == null)
+                || refund.state() == RefundState.CANCELLED) {
             return false;
         }
         return line.verdict() == LineVerdict.KNOWN
-                || (refund.getPaymentId().equals(line.checked().getPaymentId())
-                        && refund.getAmountMinor().equals(line.checked().getAmountMinor()));
+                || (refund.paymentId().equals(line.checked().getPaymentId())
+                        && Objects.equals(line.checked().getAmountMinor(), refund.amountMinor()));
     }
 
     private boolean isHandled(Instant endedAt) {
         return batch.getHandledUntil() != null && !endedAt.isAfter(batch.getHandledUntil());
     }
 
-    private Instant endedAt(@Nullable RefundJobsRecord refund) {
-        return refund != null && SuccessorKeys.hasEndedUnpaid(refund) ? refund.getClosedAt() : batch.getCreatedAt();
+    private Instant endedAt(@Nullable Refund refund) {
+        return refund != null && SuccessorKeys.hasEndedUnpaid(refund) ? refund.closedAt() : batch.getCreatedAt();
     }
 }

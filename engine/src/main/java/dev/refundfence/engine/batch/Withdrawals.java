@@ -1,5 +1,4 @@
 package dev.refundfence.engine.batch;
-import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.BATCHES;
 import static dev.refundfence.engine.schema.Tables.BATCH_LINES;
@@ -11,13 +10,14 @@ import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.db.OperatorActions;
 import dev.refundfence.engine.db.RecoveryModeException;
 import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.db.Tx;
 import dev.refundfence.engine.db.VisibleCallers;
-import dev.refundfence.engine.fence.Jobs;
 import dev.refundfence.engine.intake.Cancellations;
+import dev.refundfence.engine.refund.Jobs;
+import dev.refundfence.engine.refund.Refund;
 import dev.refundfence.engine.schema.tables.records.BatchLinesRecord;
 import dev.refundfence.engine.schema.tables.records.BatchVerdictsRecord;
 import dev.refundfence.engine.schema.tables.records.BatchesRecord;
-import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.types.BatchState;
 import dev.refundfence.engine.types.LineVerdict;
 import dev.refundfence.refund.CancellationResult;
@@ -161,7 +161,7 @@ public final class Withdrawals {
             return false;
         }
         return transactions.read(tx -> {
-            RefundJobsRecord refund = Objects.requireNonNull(Jobs.find(tx, key));
+            Refund refund = Objects.requireNonNull(Jobs.find(tx, key));
             // A key that has paid only a part has a successor if a line asks for the rest.
             return SuccessorKeys.hasEndedUnpaid(refund)
                     || !findLinesPaidUnder(tx, successorOf(key)).isEmpty();

@@ -1,9 +1,9 @@
 package dev.refundfence.engine.batch;
-import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.BATCHES;
 import static dev.refundfence.engine.schema.Tables.BATCH_VERDICTS;
 
+import dev.refundfence.engine.db.Tx;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

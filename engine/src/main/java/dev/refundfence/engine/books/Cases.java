@@ -1,5 +1,4 @@
 package dev.refundfence.engine.books;
-import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.CASES;
 
@@ -7,7 +6,7 @@ import dev.refundfence.core.Sha256;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.db.DatabaseClock;
-import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.db.Tx;
 import dev.refundfence.engine.schema.tables.records.CasesRecord;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import java.util.LinkedHashMap;
@@ -98,10 +97,10 @@ public final class Cases {
                     .set(CASES.OPENED_AT, DatabaseClock.NOW)
                     .execute();
             tx.afterCommit(() -> LOG.warn(
-                            "{}: payment {}/{} has a new case for operators",
-                            open.reason().word(),
-                            payment.getCaller(),
-                            payment.getPaymentId()));
+                    "{}: payment {}/{} has a new case for operators",
+                    open.reason().word(),
+                    payment.getCaller(),
+                    payment.getPaymentId()));
         });
     }
 }

@@ -1,10 +1,10 @@
 package dev.refundfence.engine.books;
-import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.DISPUTE_REPORTS;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.db.DatabaseClock;
+import dev.refundfence.engine.db.Tx;
 import dev.refundfence.engine.schema.tables.records.DisputeReportsRecord;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import dev.refundfence.provider.Dispute;
@@ -34,8 +34,7 @@ public final class DisputeReports {
     private DisputeReports() {}
 
     /** Returns the reports grouped by payment. {@code payments} must not be empty. A payment without reports has no entry. */
-    public static Map<Payment.ProviderRef, List<DisputeReportsRecord>> findAll(
-            Tx tx, List<PaymentsRecord> payments) {
+    public static Map<Payment.ProviderRef, List<DisputeReportsRecord>> findAll(Tx tx, List<PaymentsRecord> payments) {
         return tx.fetch(DISPUTE_REPORTS, PaymentTables.isAnyPayment(DISPUTE_REPORTS, payments)).stream()
                 .collect(Collectors.groupingBy(report -> new Payment.ProviderRef(
                         report.getProvider(), report.getProviderAccount(), report.getProviderPaymentId())));
@@ -48,11 +47,7 @@ public final class DisputeReports {
      * @param earlier the dispute's stored reports
      */
     static boolean saveIfNewest(
-            Tx tx,
-            Payment.ProviderRef at,
-            Dispute dispute,
-            boolean fromRead,
-            List<DisputeReportsRecord> earlier) {
+            Tx tx, Payment.ProviderRef at, Dispute dispute, boolean fromRead, List<DisputeReportsRecord> earlier) {
         Money amount = dispute.amount();
         Instant reportedAt = fromRead ? timeAfterAllReports(earlier, DatabaseClock.read(tx)) : dispute.reportedAt();
         var report = new DisputeReportsRecord();
@@ -98,8 +93,7 @@ public final class DisputeReports {
     }
 
     /** Returns the dispute's stored reports that did not identify a payment, filled in with the payment IDs of {@code identified}. */
-    public static List<Dispute> findWithoutPayment(
-            Tx tx, String provider, String account, Dispute identified) {
+    public static List<Dispute> findWithoutPayment(Tx tx, String provider, String account, Dispute identified) {
         return fetchWithSharedLock(
                         tx, ofDispute(new Payment.ProviderRef(provider, account, NO_PAYMENT), identified.id()))
                 .map(stored -> new Dispute(
@@ -152,8 +146,7 @@ public final class DisputeReports {
     static Result<DisputeReportsRecord> fetchWithSharedLock(Tx tx, Condition which) {
         // MariaDB does not support jOOQ's FOR SHARE.
         return tx.resultQuery(
-                        "{0} LOCK IN SHARE MODE",
-                        tx.selectFrom(DISPUTE_REPORTS).where(which))
+                        "{0} LOCK IN SHARE MODE", tx.selectFrom(DISPUTE_REPORTS).where(which))
                 .coerce(DISPUTE_REPORTS)
                 .fetch();
     }

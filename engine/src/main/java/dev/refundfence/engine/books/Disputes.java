@@ -1,5 +1,4 @@
 package dev.refundfence.engine.books;
-import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.books.DisputeReports.currentStatus;
 import static dev.refundfence.engine.books.DisputeReports.decidingReport;
@@ -14,6 +13,7 @@ import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.OutflowStatus;
 import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.db.DatabaseClock;
+import dev.refundfence.engine.db.Tx;
 import dev.refundfence.engine.schema.tables.records.DisputeReportsRecord;
 import dev.refundfence.engine.schema.tables.records.OutflowsRecord;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
@@ -72,8 +72,7 @@ public final class Disputes {
      *
      * @param fromRead true if the report comes from reading the payment at the provider; false for a webhook
      */
-    public static boolean storeAndApplyReport(
-            Tx tx, Payment.ProviderRef at, Dispute dispute, boolean fromRead) {
+    public static boolean storeAndApplyReport(Tx tx, Payment.ProviderRef at, Dispute dispute, boolean fromRead) {
         List<DisputeReportsRecord> earlier = DisputeReports.findAll(tx, at, dispute.id());
         boolean isSaved = DisputeReports.saveIfNewest(tx, at, dispute, fromRead, earlier);
         // Look for the payment after saving, because a concurrent registration may have missed this report.

@@ -1,8 +1,8 @@
 package dev.refundfence.engine.books;
-import dev.refundfence.engine.db.Tx;
 
 import dev.refundfence.engine.books.outbox.OutboxWriter;
 import dev.refundfence.engine.books.rules.Outflow;
+import dev.refundfence.engine.db.Tx;
 import dev.refundfence.engine.schema.tables.records.OutflowsRecord;
 import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.OutflowState;

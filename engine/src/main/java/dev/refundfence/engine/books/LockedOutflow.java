@@ -1,5 +1,4 @@
 package dev.refundfence.engine.books;
-import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
 
@@ -8,9 +7,9 @@ import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.OutflowStatus;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.Inserts;
+import dev.refundfence.engine.db.Tx;
 import dev.refundfence.engine.schema.tables.records.OutflowsRecord;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
-import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.OutflowState;
 import dev.refundfence.engine.types.ReportSource;
@@ -103,18 +102,18 @@ public final class LockedOutflow {
      * same transaction.
      */
     public static boolean tryInsertSucceededRefund(
-            LockedPayment payment, RefundJobsRecord job, ReportSource source, Instant now) {
+            LockedPayment payment, OwnRefund job, String providerRefundId, ReportSource source, Instant now) {
         OutflowsRecord row = new OutflowsRecord();
-        row.setProvider(job.getProvider());
-        row.setProviderAccount(job.getProviderAccount());
+        row.setProvider(job.provider());
+        row.setProviderAccount(job.providerAccount());
         row.setKind(OutflowKind.REFUND);
-        row.setReference(job.getProviderRefundId());
-        row.setCaller(job.getCaller());
-        row.setPaymentId(job.getPaymentId());
-        row.setJobId(job.getId());
+        row.setReference(providerRefundId);
+        row.setCaller(job.caller());
+        row.setPaymentId(job.paymentId());
+        row.setJobId(job.id());
         row.setAssigned(false);
-        row.setAmountMinor(job.getAmountMinor());
-        row.setCurrency(job.getCurrency());
+        row.setAmountMinor(job.amount().minor());
+        row.setCurrency(job.amount().currency());
         row.setSource(source);
         row.setWatched(false);
         Outflows.setStatus(row, new OutflowStatus(OutflowState.CONFIRMED, Status.SUCCEEDED, false, null));
@@ -148,7 +147,7 @@ public final class LockedOutflow {
      * @param job the locked refund that the report refers to, or null
      * @return false if the provider has already confirmed that this outflow pays a different refund. The report then only triggers a lookup
      */
-    public boolean applyReport(ReportedRefund report, Origin origin, @Nullable RefundJobsRecord job) {
+    public boolean applyReport(ReportedRefund report, Origin origin, @Nullable OwnRefund job) {
         OutflowStatus status = outflow().status();
         boolean refutable = origin.source().isSettlementFileOrOperator();
         keepEarliestCreationTime(report.createdNoLaterThan());
@@ -221,7 +220,7 @@ public final class LockedOutflow {
      * webhook says 25.00, the amount becomes 25.00. A settlement line never changes what two operators have decided, and never sets an
      * amount that the provider left unknown.
      */
-    private void updatePaymentAndAmountFromHint(ReportedRefund report, Origin origin, @Nullable RefundJobsRecord job) {
+    private void updatePaymentAndAmountFromHint(ReportedRefund report, Origin origin, @Nullable OwnRefund job) {
         boolean fromProvider = !origin.source().isSettlementFileOrOperator();
         boolean onlyFromFileOrOperator = outflow().source().isSettlementFileOrOperator() && !row.getOverruled();
         boolean identifiesPayment = job != null || !report.providerPaymentIds().isEmpty();
@@ -232,7 +231,7 @@ public final class LockedOutflow {
                 && report.providerPaymentIds().isEmpty()
                 && !onlyFromFileOrOperator
                 && row.getCaller() != null
-                && !paymentKey(row).equals(List.of(job.getCaller(), job.getPaymentId()));
+                && !paymentKey(row).equals(List.of(job.caller(), job.paymentId()));
         // A settlement line with only one of the payment's two provider IDs must not erase the other, which may be
         // registered later.
         boolean addsNoId = job == null
@@ -245,7 +244,7 @@ public final class LockedOutflow {
             boolean preferPaymentIds = fromProvider
                     && job != null
                     && Outflows.identifiesAnotherRegisteredPayment(
-                            tx, row, report.providerPaymentIds(), job.getCaller(), job.getPaymentId());
+                            tx, row, report.providerPaymentIds(), job.caller(), job.paymentId());
             linkToPayment(report.providerPaymentIds(), job, preferPaymentIds);
         }
         boolean correctsOperators = fromProvider && row.getOverruled();
@@ -293,7 +292,7 @@ public final class LockedOutflow {
     }
 
     /** Links the outflow to {@code job}, or else to the payment with these IDs. If they disagree, {@code preferPaymentIds} decides. */
-    private void linkToPayment(List<String> paymentIds, @Nullable RefundJobsRecord job, boolean preferPaymentIds) {
+    private void linkToPayment(List<String> paymentIds, @Nullable OwnRefund job, boolean preferPaymentIds) {
         boolean onItsPayment =
                 job != null && (!preferPaymentIds || paymentIds.isEmpty() || mayIdentifyPaymentOf(job, paymentIds));
         if (onItsPayment) {
@@ -322,15 +321,15 @@ public final class LockedOutflow {
      * declines a refund of 30.00, the caller corrects the payment's ID, and Adyen then pays the 30.00 under the old ID after all. The money
      * stays linked to its refund, so it opens a case and stops the replacement refund from being sent.
      */
-    private boolean mayIdentifyPaymentOf(RefundJobsRecord job, List<String> paymentIds) {
-        PaymentsRecord payment = LockedPayment.lockExisting(tx, job.getCaller(), job.getPaymentId()).row;
-        boolean wasSentToOldId = job.getFirstSentAt() != null
+    private boolean mayIdentifyPaymentOf(OwnRefund job, List<String> paymentIds) {
+        PaymentsRecord payment = LockedPayment.lockExisting(tx, job.caller(), job.paymentId()).row;
+        boolean wasSentToOldId = job.firstSentAt() != null
                 && payment.getIdCorrectedAt() != null
-                && job.getFirstSentAt().isBefore(payment.getIdCorrectedAt());
+                && job.firstSentAt().isBefore(payment.getIdCorrectedAt());
         return paymentIds.contains(payment.getProviderPaymentId())
                 || (wasSentToOldId
                         && !Outflows.identifiesAnotherRegisteredPayment(
-                                tx, row, paymentIds, job.getCaller(), job.getPaymentId()));
+                                tx, row, paymentIds, job.caller(), job.paymentId()));
     }
 
     /** Moves the outflow to this payment, and unlinks it from any refund of the previous payment. Pass null for an unregistered payment. */
@@ -365,7 +364,7 @@ public final class LockedOutflow {
     }
 
     /** Records that this outflow, which we did not send, pays {@code job}. Undoes {@link #markAsDeclaredEarlierRefund}. */
-    public void assignTo(RefundJobsRecord job) {
+    public void assignTo(OwnRefund job) {
         if (outflow().isHistory()) {
             row.setSource(ReportSource.CALLER);
         }
@@ -375,17 +374,17 @@ public final class LockedOutflow {
     }
 
     /** Records that this outflow is the money paid for {@code job}, which must be locked. */
-    public void linkToRefund(RefundJobsRecord job) {
+    public void linkToRefund(OwnRefund job) {
         if (isLinkedToAnotherRefund(job)) {
             unlinkFromRefund();
         }
-        row.setJobId(job.getId());
-        row.setCaller(job.getCaller());
-        row.setPaymentId(job.getPaymentId());
+        row.setJobId(job.id());
+        row.setCaller(job.caller());
+        row.setPaymentId(job.paymentId());
     }
 
-    private boolean isLinkedToAnotherRefund(RefundJobsRecord job) {
-        return row.getJobId() != null && !row.getJobId().equals(job.getId());
+    private boolean isLinkedToAnotherRefund(OwnRefund job) {
+        return row.getJobId() != null && !row.getJobId().equals(job.id());
     }
 
     private void unlinkFromRefund() {
@@ -395,7 +394,7 @@ public final class LockedOutflow {
     }
 
     /** Records that the locked refund succeeded through this outflow. Replaces any outflow that was previously recorded for the refund. */
-    public void recordAsPayoutOf(RefundJobsRecord job, Instant at) {
+    public void recordAsPayoutOf(OwnRefund job, Instant at) {
         boolean isExternalRefund = row.getJobId() == null && outflow().lowersBalance();
         linkToRefund(job);
         row.setAssigned(row.getAssigned() || isExternalRefund);

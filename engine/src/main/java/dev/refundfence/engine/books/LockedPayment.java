@@ -1,9 +1,6 @@
 package dev.refundfence.engine.books;
-import dev.refundfence.engine.db.Tx;
-import java.util.Optional;
 
 import static dev.refundfence.engine.schema.Tables.PAYMENTS;
-import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.core.Caller;
 import dev.refundfence.core.Money;
@@ -13,6 +10,7 @@ import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.db.Tx;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import dev.refundfence.engine.types.ReportSource;
 import dev.refundfence.refund.RefundState;
@@ -20,10 +18,9 @@ import dev.refundfence.sql.DuplicateKeyException;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.EnumSet;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -67,7 +64,6 @@ public final class LockedPayment implements Tx.PaymentLock {
         this.asLocked = StoredPayment.of(row);
     }
 
-
     private static Stream<LockedPayment> held(Tx tx) {
         return tx.lockedPayments().map(LockedPayment.class::cast);
     }
@@ -107,7 +103,7 @@ public final class LockedPayment implements Tx.PaymentLock {
      */
     public static List<LockedPayment> lock(
             Tx tx, String provider, String account, Collection<String> providerPaymentIds) {
-        
+
         List<Payment.ProviderRef> refs = providerPaymentIds.stream()
                 .distinct()
                 .sorted()
@@ -220,8 +216,6 @@ public final class LockedPayment implements Tx.PaymentLock {
             }
             row.setDisputeOpen(false);
             row.setProviderLimitMinor(null);
-
-            
         }
         if (moves || !Objects.equals(payment.seller(), row.getSeller())) {
             row.setIdCorrectedAt(DatabaseClock.read(tx));
@@ -385,7 +379,7 @@ public final class LockedPayment implements Tx.PaymentLock {
      * transaction.
      */
     @Override
-public void recount() {
+    public void recount() {
         if (needsRecount) {
             CompleteBooks all = allBooks();
             Cases.replaceStoredCases(tx, row, all.cases());
@@ -416,33 +410,17 @@ public void recount() {
     }
 
     /**
-     * Takes an earlier refund out of what a request has seen, because it turns out to have paid that same request. For example, the shop
-     * declares 30.00 without an ID, requests 30.00, and then declares that both have the same key. Adyen's webhook adds the 30.00 again under
-     * its ID, and operators dismiss the declared copy. The webhook's copy must then stop the send as a possible duplicate.
-     */
-    public void subtractFromSeenAmount(long jobId, long minor) {
-        tx.update(REFUND_JOBS)
-                .set(REFUND_JOBS.SEEN_MINOR, DSL.greatest(REFUND_JOBS.SEEN_MINOR.minus(minor), DSL.inline(0L)))
-                .where(REFUND_JOBS.ID.eq(jobId), REFUND_JOBS.STATE.ne(RefundState.PAID_ANOTHER_WAY))
-                .execute();
-    }
-
-    /**
      * Lowers each refund's "seen" amount ({@code DuplicateRule}) when external money is returned or cancelled. For example, an operator
      * requests a refund while seeing the shop's open refund of 30.00, and the shop then cancels. If somebody later refunds 30.00 in the
      * dashboard, that money must not count as already seen.
      *
-     * <p>A refund that was paid another way keeps its amount, because {@code CaseRules} needs it. This update needs no fence: it changes no
-     * refund's state, and the send rules read the amount under the same lock.
+     * <p>A refund that was paid another way keeps its amount, because {@code CaseRules} needs it.
      */
     private void lowerSeenAmounts(CompleteBooks books) {
         for (PaymentBooks.Refund refund : books.refunds()) {
             if (refund.seenMinor() > 0 && refund.state() != RefundState.PAID_ANOTHER_WAY) {
                 long externalMinor = books.duplicateRule().externalTo(refund).minor();
-                tx.update(REFUND_JOBS)
-                        .set(REFUND_JOBS.SEEN_MINOR, externalMinor)
-                        .where(REFUND_JOBS.ID.eq(refund.id()), REFUND_JOBS.SEEN_MINOR.gt(externalMinor))
-                        .execute();
+                tx.paymentEffects().lowerSeenAmount(tx, refund.id(), externalMinor);
             }
         }
     }

@@ -1,5 +1,4 @@
 package dev.refundfence.engine.books;
-import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
 import static dev.refundfence.engine.schema.Tables.PAYMENTS;
@@ -9,9 +8,9 @@ import dev.refundfence.core.Money;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.OutflowStatus;
 import dev.refundfence.engine.books.rules.PaymentBooks;
+import dev.refundfence.engine.db.Tx;
 import dev.refundfence.engine.schema.tables.records.OutflowsRecord;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
-import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.OutflowState;
 import dev.refundfence.engine.types.ReportSource;
@@ -125,10 +124,10 @@ public final class Outflows {
     }
 
     /** Clears {@code booked_at} on the outflow that was recorded as paying this refund. The refund must be locked. */
-    public static void clearPayoutMarkOfRefund(Tx tx, RefundJobsRecord job) {
+    public static void clearPayoutMarkOfRefund(Tx tx, OwnRefund job) {
         tx.update(OUTFLOWS)
                 .setNull(OUTFLOWS.BOOKED_AT)
-                .where(ofPayment(job.getCaller(), job.getPaymentId()), OUTFLOWS.JOB_ID.eq(job.getId()))
+                .where(ofPayment(job.caller(), job.paymentId()), OUTFLOWS.JOB_ID.eq(job.id()))
                 .and(OUTFLOWS.BOOKED_AT.isNotNull())
                 .execute();
     }
@@ -262,8 +261,7 @@ public final class Outflows {
     }
 
     /** Reverses the outflow that {@link #recordUncollected} has added, even if operators have confirmed it meanwhile. */
-    public static void reverseUncollected(
-            Tx tx, String provider, String account, WebhookMessage.Collected event) {
+    public static void reverseUncollected(Tx tx, String provider, String account, WebhookMessage.Collected event) {
         String reference = Outflow.unexplainedReference(event.providerPaymentId(), event.eventType());
         Long id = tx.fetchValue(OUTFLOWS.ID, hasReference(provider, account, OutflowKind.UNEXPLAINED, reference));
         if (id != null) {

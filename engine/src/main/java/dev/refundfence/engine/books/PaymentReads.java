@@ -1,5 +1,4 @@
 package dev.refundfence.engine.books;
-import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.READ_REQUESTS;
 import static dev.refundfence.engine.schema.Tables.REFUND_ATTEMPTS;
@@ -10,6 +9,7 @@ import dev.refundfence.engine.books.rules.Backoff;
 import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.db.Tx;
 import dev.refundfence.engine.schema.tables.records.OutflowsRecord;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import dev.refundfence.engine.types.ReportSource;
@@ -184,8 +184,7 @@ public final class PaymentReads {
     }
 
     /** Leaves out the payments that have no read request. */
-    static Map<Payment.ProviderRef, PaymentBooks.ReadState> readRequestStates(
-            Tx tx, List<PaymentsRecord> payments) {
+    static Map<Payment.ProviderRef, PaymentBooks.ReadState> readRequestStates(Tx tx, List<PaymentsRecord> payments) {
         // Requesting a read raises read_version, so a payment with version 0 has no read request and needs no query.
         List<PaymentsRecord> requested =
                 payments.stream().filter(row -> row.getReadVersion() != 0).toList();

@@ -1,5 +1,4 @@
 package dev.refundfence.engine.books;
-import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
 import static dev.refundfence.engine.schema.Tables.PAYMENTS;
@@ -11,7 +10,7 @@ import dev.refundfence.core.Money;
 import dev.refundfence.engine.books.rules.CompleteBooks;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.PaymentBooks;
-import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.db.Tx;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import dev.refundfence.engine.types.Requester;
 import dev.refundfence.engine.types.Resolution;

@@ -25,8 +25,7 @@ public final class CaseInsensitiveLookup {
      * The values of {@code column} that equal {@code text} in any case. An index must begin with the columns that
      * {@code prefix} fixes, followed by {@code column}.
      */
-    public static Set<String> findIgnoringCase(
-            Tx tx, TableField<?, String> column, Condition prefix, String text) {
+    public static Set<String> findIgnoringCase(Tx tx, TableField<?, String> column, Condition prefix, String text) {
         Set<String> found = new HashSet<>();
         String from = upperCase(text);
         for (int reads = 0; from != null && reads < MAX_READS; reads++) {

@@ -9,7 +9,7 @@ public final class DatabaseId {
 
     /** Returns the schema's name and the id that its migration generated. A copy under the same schema name returns the same text. */
     public static String read(Transactions transactions) {
-        return transactions.read(tx ->
-                "schema " + tx.fetchValue("SELECT DATABASE()") + " (id " + tx.fetchValue(DATABASE_ID.ID) + ")");
+        return transactions.read(
+                tx -> "schema " + tx.fetchValue("SELECT DATABASE()") + " (id " + tx.fetchValue(DATABASE_ID.ID) + ")");
     }
 }

@@ -6,7 +6,6 @@ import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.core.Truncate;
-import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import org.jooq.Field;
 import org.jspecify.annotations.Nullable;
 
@@ -91,11 +90,6 @@ public final class OperatorActions {
 
         public static ActionTarget refund(RefundKey key, @Nullable Money amount) {
             return new ActionTarget(key.caller().value(), key.operationKey().value(), null, amount);
-        }
-
-        public static ActionTarget refund(RefundJobsRecord row) {
-            return new ActionTarget(
-                    row.getCaller(), row.getOperationKey(), null, new Money(row.getAmountMinor(), row.getCurrency()));
         }
     }
 

@@ -22,9 +22,8 @@ public record ReplicationGroup(
     private static final ReplicationGroup NONE = new ReplicationGroup(null, null);
 
     public static ReplicationGroup read(Tx tx) {
-        Map<String, String> settings = tx.fetch(
-                        "SHOW VARIABLES WHERE Variable_name IN ('group_replication_group_name',"
-                                + " 'group_replication_single_primary_mode', 'group_replication_consistency')")
+        Map<String, String> settings = tx.fetch("SHOW VARIABLES WHERE Variable_name IN ('group_replication_group_name',"
+                        + " 'group_replication_single_primary_mode', 'group_replication_consistency')")
                 .intoMap(row -> row.get(0, String.class), row -> row.get(1, String.class));
         String name = settings.get("group_replication_group_name");
         if (name == null || name.isEmpty()) {

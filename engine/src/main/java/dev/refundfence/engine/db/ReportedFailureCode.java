@@ -3,11 +3,9 @@ package dev.refundfence.engine.db;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.core.Takeover;
-import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.refund.RefundState;
 import org.jooq.Field;
 import org.jooq.impl.DSL;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The failure code that callers see. It is the stored one, or {@link Takeover#CODE}. That code is never stored, because a file may retry a
@@ -23,9 +21,4 @@ public final class ReportedFailureCode {
             .as(REFUND_JOBS.FAILURE_CODE);
 
     private ReportedFailureCode() {}
-
-    /** Null if the refund has none. */
-    public static @Nullable String of(RefundJobsRecord row) {
-        return row.getState() == RefundState.CANCELLED && row.getTakenOver() ? Takeover.CODE : row.getFailureCode();
-    }
 }

@@ -1,16 +1,14 @@
 package dev.refundfence.engine.db;
-import dev.refundfence.engine.types.Policy;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.core.LowerCaseEnum;
+import dev.refundfence.engine.types.Policy;
 import dev.refundfence.sql.DatabaseFailedException;
 import dev.refundfence.sql.TransactionResult;
 import dev.refundfence.sql.TransactionRunner;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.ArrayDeque;
 import java.util.Objects;
-import java.util.Queue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -43,10 +41,9 @@ public final class Transactions extends TransactionRunner<Tx> {
         }
     };
 
-
     private final DataSource dataSource;
     private final Policy policy;
-private final Tx.PaymentEffects paymentEffects;
+    private final Tx.PaymentEffects paymentEffects;
     private volatile int maxDeadlockTries = MAX_DEADLOCK_TRIES;
     private final Consumer<MetricEvent> listener;
     private final RecentCommits recentCommits = new RecentCommits();
@@ -59,21 +56,20 @@ private final Tx.PaymentEffects paymentEffects;
      * {@code dataSource} must come from {@link Databases}, which sets the isolation level. {@code listener} is called outside
      * transactions, by many threads at once. Its exceptions are logged and ignored, so that metrics cannot break a refund.
      */
-    public Transactions(DataSource dataSource, Policy policy, Tx.PaymentEffects paymentEffects, Consumer<MetricEvent> listener) {
+    public Transactions(
+            DataSource dataSource, Policy policy, Tx.PaymentEffects paymentEffects, Consumer<MetricEvent> listener) {
         this.dataSource = dataSource;
         this.listener = listener;
         this.policy = policy;
-this.paymentEffects = paymentEffects;
+        this.paymentEffects = paymentEffects;
     }
 
-
-
     /** Transactions with the same settings on another pool, which they use even during a request. */
-public Transactions on(DataSource pool) {
-return new Transactions(pool, policy, paymentEffects, listener);
-}
+    public Transactions on(DataSource pool) {
+        return new Transactions(pool, policy, paymentEffects, listener);
+    }
 
-/** Until {@link #endRequest}, this thread serves an HTTP request: it uses {@code pool}, and does not retry after a lock timeout. */
+    /** Until {@link #endRequest}, this thread serves an HTTP request: it uses {@code pool}, and does not retry after a lock timeout. */
     public void beginRequest(DataSource pool) {
         requestPool.set(pool);
     }
@@ -105,8 +101,6 @@ return new Transactions(pool, policy, paymentEffects, listener);
         return paymentEffects;
     }
 
-
-
     /** Reports the event now; for use outside a transaction. */
     public void report(MetricEvent event) {
         try {
@@ -116,8 +110,6 @@ return new Transactions(pool, policy, paymentEffects, listener);
             LOG.error("metric event {} could not be counted", event.getClass().getSimpleName(), e);
         }
     }
-
-
 
     /** Rolls back and reruns a transaction that could deadlock by waiting for a lock. The rerun begins with {@code firstLocks}. */
     public static final class RestartTransactionException extends RuntimeException {

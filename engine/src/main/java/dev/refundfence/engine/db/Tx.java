@@ -1,10 +1,11 @@
 package dev.refundfence.engine.db;
-import java.util.stream.Stream;
-import dev.refundfence.engine.types.Policy;
-import java.util.List;
-import java.util.ArrayList;
 
+import dev.refundfence.engine.schema.tables.RefundJobs;
+import dev.refundfence.engine.types.Policy;
 import java.sql.Connection;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
 import org.jooq.SQLDialect;
 import org.jooq.conf.Settings;
 import org.jooq.impl.DefaultDSLContext;
@@ -28,6 +29,9 @@ public final class Tx extends DefaultDSLContext {
 
         /** Holds, releases or brings forward the payment's waiting refunds. */
         void reevaluateWaitingRefunds(PaymentLock payment);
+
+        /** Lowers the external money that a refund has seen, because some of that money has come back. */
+        void lowerSeenAmount(Tx tx, long refundId, long minor);
     }
 
     private final Transactions owner;
@@ -47,7 +51,7 @@ public final class Tx extends DefaultDSLContext {
         for (int i = 0; i < lockedPayments.size(); i++) {
             PaymentLock payment = lockedPayments.get(i);
             payment.recount();
-            owner.paymentEffects().reevaluateWaitingRefunds(payment);
+            paymentEffects().reevaluateWaitingRefunds(payment);
         }
         PausePoint.BEFORE_COMMIT.reach();
         commitAndRelease.run();
@@ -62,6 +66,10 @@ public final class Tx extends DefaultDSLContext {
 
     public Policy policy() {
         return owner.policy();
+    }
+
+    public PaymentEffects paymentEffects() {
+        return owner.paymentEffects();
     }
 
     /** See {@link Transactions#recentCommits}. */
@@ -98,5 +106,27 @@ public final class Tx extends DefaultDSLContext {
 
     public void reportAfterCommit(MetricEvent event) {
         afterCommit(() -> owner.report(event));
+    }
+
+    // Java prefers these overloads to jOOQ's. They return nothing, so a write that would bypass the fence does not
+    // compile.
+
+    /** Only the package {@code refund} writes to this table. Lock the refund with {@code LockedRefund}. */
+    public void update(RefundJobs refunds) {
+        throw onlyThroughTheFence();
+    }
+
+    /** Only the package {@code refund} writes to this table. Use {@code RefundDraft}. */
+    public void insertInto(RefundJobs refunds) {
+        throw onlyThroughTheFence();
+    }
+
+    /** Refunds are never deleted. */
+    public void deleteFrom(RefundJobs refunds) {
+        throw onlyThroughTheFence();
+    }
+
+    private static UnsupportedOperationException onlyThroughTheFence() {
+        return new UnsupportedOperationException("only the package refund may write to refund_jobs");
     }
 }

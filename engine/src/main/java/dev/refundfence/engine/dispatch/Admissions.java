@@ -1,6 +1,4 @@
 package dev.refundfence.engine.dispatch;
-import dev.refundfence.engine.db.Tx;
-import dev.refundfence.engine.types.ProviderDirectory;
 
 import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
 import static dev.refundfence.engine.schema.Tables.PAYMENTS;
@@ -14,15 +12,17 @@ import dev.refundfence.engine.db.MetricEvent;
 import dev.refundfence.engine.db.RecoveryMode;
 import dev.refundfence.engine.db.RollingScan;
 import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.db.Tx;
 import dev.refundfence.engine.dispatch.rules.Slowdown;
 import dev.refundfence.engine.dispatch.rules.TokenBucket;
-import dev.refundfence.engine.fence.Claims;
-import dev.refundfence.engine.fence.Jobs;
-import dev.refundfence.engine.fence.RefundSchedule;
-import dev.refundfence.engine.fence.rules.SendRules;
+import dev.refundfence.engine.refund.Jobs;
+import dev.refundfence.engine.refund.Lanes;
+import dev.refundfence.engine.refund.Refund;
+import dev.refundfence.engine.refund.RefundDraft;
+import dev.refundfence.engine.refund.rules.SendRules;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
-import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.types.Lane;
+import dev.refundfence.engine.types.ProviderDirectory;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.refund.Permits;
 import dev.refundfence.refund.ValidRefundRequest;
@@ -63,7 +63,13 @@ import org.slf4j.LoggerFactory;
  * <p>One thread calls {@link #admitDueWork}, and each call is a <em>round</em>; the other methods are thread-safe. Any number of instances
  * may run at once.
  */
-public final class Admissions implements Claims.RateLimiter {
+public final class Admissions implements RateLimiter {
+
+    /**
+     * How long a due refund waits for an instance that is configured for its merchant account. After that, an instance with another account
+     * at the same provider claims it, so that the refund eventually reaches manual review.
+     */
+    public static final Duration MAX_WAIT_FOR_ACCOUNT = Duration.ofHours(1);
 
     private static final Logger LOG = LoggerFactory.getLogger(Admissions.class);
 
@@ -139,7 +145,8 @@ public final class Admissions implements Claims.RateLimiter {
     /** {@code admissionTimeout}: how long an admission waits for a worker's claim. {@code databaseAllowsSends} must not block. */
     public Admissions(
             Transactions transactions,
-            ProviderDirectory directory, ProviderControls controls,
+            ProviderDirectory directory,
+            ProviderControls controls,
             PermitBalances balances,
             Duration admissionTimeout,
             BooleanSupplier databaseAllowsSends) {
@@ -148,7 +155,12 @@ public final class Admissions implements Claims.RateLimiter {
         this.balances = balances;
         this.admissionTimeout = admissionTimeout;
         this.databaseAllowsSends = databaseAllowsSends;
-        this.providers = directory.names().stream().map(name -> new Account(name, Objects.requireNonNull(directory.account(name)), Objects.requireNonNull(directory.contract(name)))).collect(Collectors.toMap(Account::provider, ProviderState::new));
+        this.providers = directory.names().stream()
+                .map(name -> new Account(
+                        name,
+                        Objects.requireNonNull(directory.account(name)),
+                        Objects.requireNonNull(directory.contract(name))))
+                .collect(Collectors.toMap(Account::provider, ProviderState::new));
     }
 
     private record QueueKey(String account, Lane lane, String caller) {}
@@ -321,7 +333,7 @@ public final class Admissions implements Claims.RateLimiter {
         }
 
         private Instant latestAdmissibleDueAt(WorkQueue queue) {
-            return isOfConfiguredAccount(queue) ? limit.now() : limit.now().minus(Claims.MAX_WAIT_FOR_ACCOUNT);
+            return isOfConfiguredAccount(queue) ? limit.now() : limit.now().minus(MAX_WAIT_FOR_ACCOUNT);
         }
 
         private Unclaimed countUnclaimed(Tx tx, List<WorkQueue> queues) {
@@ -394,8 +406,7 @@ public final class Admissions implements Claims.RateLimiter {
          * Moves the permits that this instance holds or owes into the bucket that all instances share, and admits the work that fits. If no
          * work is left waiting, this instance keeps up to {@code reserve} permits for new refunds.
          */
-        private TransactionResult<Selection> admit(
-                Tx tx, TokenBucket shared, double heldPermits, double reserve) {
+        private TransactionResult<Selection> admit(Tx tx, TokenBucket shared, double heldPermits, double reserve) {
             Selection selection = new Selection(shared.minus(-heldPermits));
             selection.selectWork(tx);
             if (openBreaker != null
@@ -433,7 +444,7 @@ public final class Admissions implements Claims.RateLimiter {
                             .add(refund.jobId());
                 }
             }
-            byPermits.forEach((permits, ids) -> RefundSchedule.admit(tx, ids, permits, admissionTimeout));
+            byPermits.forEach((permits, ids) -> Lanes.admit(tx, ids, permits, admissionTimeout));
         }
 
         /** The work that a round admits. It is taken from the queues in turn, for as long as the limits leave room. */
@@ -572,16 +583,16 @@ public final class Admissions implements Claims.RateLimiter {
                     .forUpdate()
                     .skipLocked()
                     .fetch(row -> {
-                        RefundJobsRecord job = row.into(REFUND_JOBS);
+                        Refund job = Jobs.toRefund(row);
 
                         int permits = queue.lane() == Lane.ADMITTED
-                                ? job.getPermits()
+                                ? job.permits()
                                 : expectedRequests(provider, queue.lane(), row.get(PAYMENT_HAS_REFUNDED_MONEY));
                         return new AdmittedRefund(
-                                job.getId(),
-                                Jobs.workflowRequest(job),
+                                job.id(),
+                                job.workflowRequest(),
                                 new Permits(name, permits),
-                                job.getAttempt(),
+                                job.attempt(),
                                 queue.lane() == Lane.ADMITTED);
                     });
         }
@@ -647,34 +658,35 @@ public final class Admissions implements Claims.RateLimiter {
 
     /**
      * Lets a new refund skip the queue, if nothing waited in the last round and this instance holds enough permits. One single refund a
-     * round may also pass waiting bulk refunds. Only changes {@code row}, which is not inserted yet, and runs no SQL.
+     * round may also pass waiting bulk refunds. Runs no SQL.
      *
      * @return the permits, which must be given back if the transaction does not commit; null if the refund must queue
      */
-    public @Nullable Permits tryAdmitNewRefund(RefundJobsRecord row, boolean hasEarlierRefunds) {
-        Permits permits = tryToTakePermits(row, row.getLane(), hasEarlierRefunds);
+    public @Nullable Permits tryAdmitNewRefund(RefundDraft draft, boolean hasEarlierRefunds) {
+        Permits permits = tryToTakePermits(draft.row(), hasEarlierRefunds);
         if (permits != null) {
-            RefundSchedule.admitNewRefund(row, permits, admissionTimeout);
+            draft.admit(permits, admissionTimeout);
         }
         return permits;
     }
 
     @Override
-    public @Nullable Permits tryToSkipQueue(RefundJobsRecord refund, PaymentsRecord payment) {
-        if (payment.getReservedMinor() > refund.getAmountMinor()) {
+    public @Nullable Permits tryToSkipQueue(Refund refund, PaymentsRecord payment) {
+        if (payment.getReservedMinor() > refund.amountMinor()) {
             // The payment has another open refund. Only a round can limit how many of a payment's refunds run
             // concurrently.
             return null;
         }
-        return tryToTakePermits(refund, refund.getLane(), payment.getRefundedMinor() + payment.getExternalMinor() > 0);
+        return tryToTakePermits(refund, payment.getRefundedMinor() + payment.getExternalMinor() > 0);
     }
 
-    private @Nullable Permits tryToTakePermits(RefundJobsRecord row, Lane lane, boolean paymentHasRefunds) {
-        ProviderState provider = providers.get(row.getProvider());
-        if (closed || provider == null || !provider.account.account().equals(row.getProviderAccount())) {
+    private @Nullable Permits tryToTakePermits(Refund row, boolean paymentHasRefunds) {
+        Lane lane = row.lane();
+        ProviderState provider = providers.get(row.provider());
+        if (closed || provider == null || !provider.account.account().equals(row.providerAccount())) {
             return null;
         }
-        var permits = new Permits(row.getProvider(), expectedRequests(provider, lane, paymentHasRefunds));
+        var permits = new Permits(row.provider(), expectedRequests(provider, lane, paymentHasRefunds));
         if (lane == Lane.SINGLE && provider.singleMayPassBulk.getAndSet(false)) {
             // This saves the refund a signal and a workflow task. In `bench day`, it cuts the slowest single
             // refund from about 4 s to 2.5 s. The next round takes the permits from the shared limit.

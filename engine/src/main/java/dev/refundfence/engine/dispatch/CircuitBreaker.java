@@ -1,5 +1,4 @@
 package dev.refundfence.engine.dispatch;
-import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.PROVIDER_CONTROLS;
 import static dev.refundfence.engine.schema.Tables.REFUND_ATTEMPTS;
@@ -8,6 +7,7 @@ import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.db.Tx;
 import dev.refundfence.engine.dispatch.rules.ProbeIntervals;
 import dev.refundfence.engine.schema.tables.records.RefundAttemptsRecord;
 import dev.refundfence.engine.types.Lane;

@@ -1,5 +1,4 @@
 package dev.refundfence.engine.dispatch;
-import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.PROVIDER_CONTROLS;
 
@@ -10,11 +9,12 @@ import dev.refundfence.engine.db.OperatorActions.Kind;
 import dev.refundfence.engine.db.RecoveryMode;
 import dev.refundfence.engine.db.RecoveryModeException;
 import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.db.Tx;
 import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.AuditInfo;
 import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.Change;
 import dev.refundfence.engine.dispatch.rules.ProbeIntervals;
 import dev.refundfence.engine.dispatch.rules.Slowdown;
-import dev.refundfence.engine.fence.Transitions;
+import dev.refundfence.engine.refund.Transitions;
 import dev.refundfence.engine.schema.tables.records.ProviderControlsRecord;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.sql.TransactionResult;

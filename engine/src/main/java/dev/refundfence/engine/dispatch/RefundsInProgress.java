@@ -1,8 +1,8 @@
 package dev.refundfence.engine.dispatch;
-import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
+import dev.refundfence.engine.db.Tx;
 import dev.refundfence.engine.types.Lane;
 import dev.refundfence.refund.RefundState;
 import java.time.Instant;

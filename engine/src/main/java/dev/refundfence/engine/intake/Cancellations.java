@@ -1,17 +1,16 @@
 package dev.refundfence.engine.intake;
-import dev.refundfence.engine.db.Tx;
 
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.db.OperatorActions;
 import dev.refundfence.engine.db.OperatorActions.Action;
-import dev.refundfence.engine.db.OperatorActions.ActionTarget;
 import dev.refundfence.engine.db.OperatorActions.Kind;
 import dev.refundfence.engine.db.RecoveryMode;
 import dev.refundfence.engine.db.RecoveryModeException;
 import dev.refundfence.engine.db.Transactions;
-import dev.refundfence.engine.fence.CancelRule;
-import dev.refundfence.engine.fence.Jobs;
-import dev.refundfence.engine.fence.LockedRefund;
+import dev.refundfence.engine.db.Tx;
+import dev.refundfence.engine.refund.CancelRule;
+import dev.refundfence.engine.refund.LockedRefund;
+import dev.refundfence.engine.refund.UnclaimedRefund;
 import dev.refundfence.engine.types.UnpaidItem;
 import dev.refundfence.refund.CancellationResult;
 import dev.refundfence.refund.CancellationResult.AlreadySent;
@@ -118,7 +117,8 @@ public final class Cancellations {
             }
             if (!refund.state().isClosed()) {
                 OperatorActions.record(
-                        tx, new Action(operator, Kind.CANCEL_REFUND, ActionTarget.refund(refund.row()), null, null));
+                        tx,
+                        new Action(operator, Kind.CANCEL_REFUND, refund.row().actionTarget(), null, null));
             }
             prepare.accept(refund);
             return cancel(refund, operator, null);
@@ -143,7 +143,7 @@ public final class Cancellations {
                 return false;
             }
             OperationKeys.markWaived(tx, key);
-            Jobs.markHandled(tx, refund.row().getId());
+            UnclaimedRefund.markHandled(tx, refund.row().id());
             return true;
         });
     }

@@ -1,5 +1,4 @@
 package dev.refundfence.engine.intake;
-import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.CONFLICTING_REQUESTS;
 import static dev.refundfence.engine.schema.Tables.PAYMENTS;
@@ -11,6 +10,7 @@ import dev.refundfence.core.Sha256;
 import dev.refundfence.engine.books.PaymentTables;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.Inserts;
+import dev.refundfence.engine.db.Tx;
 import dev.refundfence.engine.schema.tables.records.ConflictingRequestsRecord;
 import dev.refundfence.refund.OperatorText;
 import dev.refundfence.refund.RefundState;
@@ -38,8 +38,7 @@ final class ConflictingRequests {
     private ConflictingRequests() {}
 
     /** Idempotent. A request that has left the inbox stays out of it. Returns whether there was room for the request. */
-    static boolean record(
-            Tx tx, RefundKey key, @Nullable String paymentId, @Nullable Money amount, String message) {
+    static boolean record(Tx tx, RefundKey key, @Nullable String paymentId, @Nullable Money amount, String message) {
         String caller = key.caller().value();
         var row = new ConflictingRequestsRecord();
         row.setCaller(caller);

@@ -1,10 +1,10 @@
 package dev.refundfence.engine.intake;
-import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.DAILY_TOTALS;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.db.DatabaseClock;
+import dev.refundfence.engine.db.Tx;
 import dev.refundfence.engine.schema.tables.records.DailyTotalsRecord;
 import dev.refundfence.refund.IntakeResult;
 import dev.refundfence.refund.RejectionCode;

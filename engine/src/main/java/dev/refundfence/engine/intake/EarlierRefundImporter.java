@@ -15,19 +15,18 @@ import dev.refundfence.engine.books.rules.CompleteBooks;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.OutflowStatus;
 import dev.refundfence.engine.books.rules.PaymentBooks;
-import dev.refundfence.engine.fence.Jobs;
-import dev.refundfence.engine.fence.Transitions;
 import dev.refundfence.engine.intake.RegistrationResult.RejectedException;
 import dev.refundfence.engine.intake.rules.HistoryMatching;
 import dev.refundfence.engine.intake.rules.HistoryMatching.KnownRefund;
 import dev.refundfence.engine.intake.rules.HistoryMatching.SendPeriod;
+import dev.refundfence.engine.refund.Jobs;
+import dev.refundfence.engine.refund.Refund;
+import dev.refundfence.engine.refund.RefundDraft;
+import dev.refundfence.engine.refund.SeenAmounts;
 import dev.refundfence.engine.schema.tables.records.OutflowsRecord;
-import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
-import dev.refundfence.engine.types.Lane;
 import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.OutflowState;
 import dev.refundfence.engine.types.ReportSource;
-import dev.refundfence.engine.types.TransitionCause;
 import dev.refundfence.provider.ParsedRefund;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderEvent;
@@ -253,8 +252,7 @@ final class EarlierRefundImporter {
      * that key as "succeeded" and never send it. A refund that was really paid has a provider refund ID, or is older than any request that
      * we have for it.
      */
-    private boolean mayBeUnpaidRequest(
-            EarlierRefund refund, @Nullable KnownRefund match, @Nullable RefundJobsRecord requested) {
+    private boolean mayBeUnpaidRequest(EarlierRefund refund, @Nullable KnownRefund match, @Nullable Refund requested) {
         String key = refund.operationKey();
         if (key == null
                 || refund.providerRefundId() != null
@@ -268,7 +266,7 @@ final class EarlierRefundImporter {
             return true;
         }
         boolean isShownByProvider = match != null && match.hasProviderId();
-        Instant requestedAt = requested == null ? payment.lockedAt : requested.getCreatedAt();
+        Instant requestedAt = requested == null ? payment.lockedAt : requested.createdAt();
         return !isShownByProvider
                 && (refund.refundedAt() == null
                         || refund.refundedAt().isAfter(requestedAt.minus(DEFINITELY_BEFORE_TODAY)));
@@ -292,7 +290,7 @@ final class EarlierRefundImporter {
      */
     private boolean importOneRefund(String field, EarlierRefund refund, @Nullable KnownRefund match) {
         String key = refund.operationKey();
-        RefundJobsRecord requested = key == null ? null : Jobs.find(payment.tx, refundKey(key));
+        Refund requested = key == null ? null : Jobs.find(payment.tx, refundKey(key));
         validate(field, refund, match, requested);
         if (match != null && match.operationKey() != null) {
             return false;
@@ -332,7 +330,7 @@ final class EarlierRefundImporter {
         }
         if (requested != null) {
             if (outflow.outflow().isHistory()) {
-                payment.subtractFromSeenAmount(requested.getId(), refund.amountMinor());
+                SeenAmounts.subtract(payment.tx, requested.id(), refund.amountMinor());
             }
             outflow.assignTo(requested);
         } else if (key != null) {
@@ -341,20 +339,19 @@ final class EarlierRefundImporter {
         return outflow.save() || isNewlyDeclared;
     }
 
-    private void validate(
-            String field, EarlierRefund refund, @Nullable KnownRefund match, @Nullable RefundJobsRecord requested) {
+    private void validate(String field, EarlierRefund refund, @Nullable KnownRefund match, @Nullable Refund requested) {
         Instant at = refund.refundedAt();
         Money amount = money(refund.amountMinor());
         if (at != null && at.isAfter(payment.lockedAt.plus(MAX_FUTURE_OFFSET))) {
             throw invalid(field + ".refunded_at is in the future. Use the time at which the refund was made");
         }
-        if (requested != null && !requested.getPaymentId().equals(payment.row().getPaymentId())) {
-            throw invalid(field + ".operation_key is already used by a refund of payment " + requested.getPaymentId()
+        if (requested != null && !requested.paymentId().equals(payment.row().getPaymentId())) {
+            throw invalid(field + ".operation_key is already used by a refund of payment " + requested.paymentId()
                     + ". A key cannot be used for two payments");
         }
-        if (requested != null && requested.getAmountMinor() != refund.amountMinor() && wasDeclared(requested)) {
-            throw invalid(field + ".amount_minor: this operation_key was already declared with "
-                    + Jobs.amount(requested) + ", and the amount cannot change");
+        if (requested != null && requested.amountMinor() != refund.amountMinor() && wasDeclared(requested)) {
+            throw invalid(field + ".amount_minor: this operation_key was already declared with " + requested.amount()
+                    + ", and the amount cannot change");
         }
         if (match == null && isListComplete() && !refund.wasPaidAnotherWay()) {
             throw invalid(field + ": the provider lists no such refund of " + amount
@@ -384,9 +381,9 @@ final class EarlierRefundImporter {
         }
     }
 
-    private boolean wasDeclared(RefundJobsRecord job) {
+    private boolean wasDeclared(Refund job) {
         CompleteBooks books = payment.allBooks();
-        return books.unreversedOutflowsOf(books.refund(job.getId())).stream().anyMatch(Outflow::isHistory);
+        return books.unreversedOutflowsOf(books.refund(job.id())).stream().anyMatch(Outflow::isHistory);
     }
 
     /**
@@ -415,14 +412,8 @@ final class EarlierRefundImporter {
                 ValidRefundRequest.Extras.NONE);
         Instant at = Objects.requireNonNullElse(outflow.outflow().createdNoLaterThan(), payment.lockedAt);
         OperationKeys.tryToTake(payment.tx, request.key());
-        RefundJobsRecord row = RefundWriter.newRow(request, payment, history.contract());
-        row.setState(RefundState.SUCCEEDED);
-        row.setLane(Lane.NO_CALL);
-        row.setProviderRefundId(outflow.row().getReference());
-        row.setMovedMinor(refund.amountMinor());
-        row.setFirstSentAt(at);
-        row.setClosedAt(at);
-        Transitions.insert(payment, row, TransitionCause.DECLARED);
+        Refund row = RefundDraft.insertAsPaidElsewhere(
+                request, payment, history.contract(), outflow.row().getReference(), at);
         outflow.linkToRefund(row);
         outflow.recordAsPayoutOf(row, at);
     }

@@ -1,10 +1,10 @@
 package dev.refundfence.engine.intake;
-import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.OPERATION_KEYS;
 
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.db.DatabaseClock;
+import dev.refundfence.engine.db.Tx;
 
 /**
  * Resolves the race between a refund request and its cancellation. Both insert the operation key, so whichever comes second waits for the

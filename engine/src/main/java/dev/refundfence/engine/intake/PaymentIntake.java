@@ -1,5 +1,4 @@
 package dev.refundfence.engine.intake;
-import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
@@ -17,8 +16,9 @@ import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.db.OperatorActions;
 import dev.refundfence.engine.db.Transactions;
-import dev.refundfence.engine.fence.LockedRefund;
+import dev.refundfence.engine.db.Tx;
 import dev.refundfence.engine.intake.RegistrationResult.RejectedException;
+import dev.refundfence.engine.refund.LockedRefund;
 import dev.refundfence.refund.RejectionCode;
 import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.DuplicateKeyException;
@@ -344,7 +344,7 @@ public final class PaymentIntake {
                 .findAny()
                 .orElse(null);
         if (other != null) {
-            throw conflict("refund " + other.row().getOperationKey()
+            throw conflict("refund " + other.row().operationKey()
                     + " was requested with the old provider_payment_id and is still open. Cancel it,"
                     + " or have an operator resolve its review, then retry this correction");
         }
@@ -408,8 +408,7 @@ public final class PaymentIntake {
 
     private static LockedPayment lock(Tx tx, Payment payment) {
         String caller = payment.caller().value();
-        LockedPayment locked =
-                LockedPayment.lock(tx, caller, PaymentTables.storedId(tx, caller, payment.paymentId()));
+        LockedPayment locked = LockedPayment.lock(tx, caller, PaymentTables.storedId(tx, caller, payment.paymentId()));
         if (locked == null) {
             throw new RejectedException(
                     RejectionCode.PAYMENT_UNKNOWN,

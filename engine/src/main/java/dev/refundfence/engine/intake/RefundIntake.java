@@ -1,6 +1,4 @@
 package dev.refundfence.engine.intake;
-import dev.refundfence.engine.db.Tx;
-import dev.refundfence.engine.types.ProviderDirectory;
 
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.books.Disputes;
@@ -13,15 +11,17 @@ import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.books.rules.RemainingBalance;
 import dev.refundfence.engine.db.MetricEvent;
 import dev.refundfence.engine.db.Transactions;
-import dev.refundfence.engine.fence.Jobs;
-import dev.refundfence.engine.inbox.OrphanMatcher;
+import dev.refundfence.engine.db.Tx;
+import dev.refundfence.engine.evidence.OrphanMatcher;
 import dev.refundfence.engine.intake.rules.AcceptanceRules;
 import dev.refundfence.engine.intake.rules.AcceptanceRules.Balance;
 import dev.refundfence.engine.intake.rules.AcceptanceRules.BalanceCheck;
 import dev.refundfence.engine.intake.rules.AcceptanceRules.Decision;
 import dev.refundfence.engine.intake.rules.AcceptanceRules.ProvisionalDeductions;
 import dev.refundfence.engine.intake.rules.ApprovalRules;
+import dev.refundfence.engine.refund.Jobs;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
+import dev.refundfence.engine.types.ProviderDirectory;
 import dev.refundfence.engine.types.Requester;
 import dev.refundfence.engine.types.UnpaidItem;
 import dev.refundfence.provider.ProviderContract;
@@ -38,7 +38,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -234,8 +233,7 @@ public final class RefundIntake {
      * @param seenMinor the external money that the requester saw in the preview, in minor units
      * @throws DuplicateKeyException if a refund of another payment takes the key concurrently
      */
-    public IntakeResult acceptPreviewed(
-            Tx tx, ValidRefundRequest request, Requester requester, long seenMinor) {
+    public IntakeResult acceptPreviewed(Tx tx, ValidRefundRequest request, Requester requester, long seenMinor) {
         LockedPayment payment = lockPayment(tx, request);
         IntakeResult result = Objects.requireNonNullElseGet(
                 Replays.replayIfStored(tx, request),
@@ -369,8 +367,7 @@ public final class RefundIntake {
                 provisional);
     }
 
-    private static ProvisionalDeductions provisionalDeductions(
-            Tx tx, PaymentsRecord payment, PaymentBooks books) {
+    private static ProvisionalDeductions provisionalDeductions(Tx tx, PaymentsRecord payment, PaymentBooks books) {
         // Example: a refund of 80.00 is in review, because the provider can refund only 55.00. A request for
         // those 55.00 keeps its key free, and fits once the first refund is cancelled.
         return new ProvisionalDeductions(

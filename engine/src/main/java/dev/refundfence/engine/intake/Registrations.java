@@ -7,17 +7,16 @@ import dev.refundfence.engine.books.KnownPayments;
 import dev.refundfence.engine.books.Payment;
 import dev.refundfence.engine.books.Payments;
 import dev.refundfence.engine.books.Payments.StoredPayment;
-import dev.refundfence.engine.calls.PaymentReader;
-import dev.refundfence.engine.calls.Providers;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.OperatorActions;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.db.VisibleCallers;
 import dev.refundfence.engine.dispatch.PaymentReadQuota;
 import dev.refundfence.engine.dispatch.ProviderControls;
-import dev.refundfence.engine.fence.rules.SendRules;
-import dev.refundfence.engine.inbox.EvidenceInbox;
 import dev.refundfence.engine.intake.RegistrationResult.RejectedException;
+import dev.refundfence.engine.refund.rules.SendRules;
+import dev.refundfence.engine.worker.PaymentReader;
+import dev.refundfence.engine.worker.Providers;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.PaymentReadException;
 import dev.refundfence.provider.ProviderContract;
@@ -71,7 +70,15 @@ public final class Registrations {
     private final OperatorActions auditLog;
     private final Map<String, Semaphore> callSlotsByProvider = new ConcurrentHashMap<>();
 
-    public Registrations(Transactions transactions, Providers providers, Payments payments, PaymentIntake intake, ProviderControls controls, PaymentReader reader, PaymentReadQuota readQuota, OperatorActions auditLog) {
+    public Registrations(
+            Transactions transactions,
+            Providers providers,
+            Payments payments,
+            PaymentIntake intake,
+            ProviderControls controls,
+            PaymentReader reader,
+            PaymentReadQuota readQuota,
+            OperatorActions auditLog) {
         this.transactions = transactions;
         this.payments = payments;
         this.intake = intake;

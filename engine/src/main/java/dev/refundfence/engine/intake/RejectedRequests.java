@@ -1,5 +1,4 @@
 package dev.refundfence.engine.intake;
-import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.CONFLICTING_REQUESTS;
 import static dev.refundfence.engine.schema.Tables.OPERATION_KEYS;
@@ -22,10 +21,11 @@ import dev.refundfence.engine.db.OperatorActions;
 import dev.refundfence.engine.db.OperatorActions.Action;
 import dev.refundfence.engine.db.OperatorActions.ActionTarget;
 import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.db.Tx;
 import dev.refundfence.engine.db.VisibleCallers;
-import dev.refundfence.engine.fence.Jobs;
+import dev.refundfence.engine.refund.Jobs;
+import dev.refundfence.engine.refund.Refund;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
-import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.schema.tables.records.RejectedRequestsRecord;
 import dev.refundfence.engine.types.UnpaidItem;
 import dev.refundfence.refund.IntakeResult.Conflict;
@@ -249,8 +249,7 @@ public final class RejectedRequests {
     }
 
     /** Like {@link #isTakenOver(Tx, RefundKey)}, but also true if operators handled this very request while it was a conflict. */
-    static boolean isTakenOver(
-            Tx tx, RefundKey tombstone, @Nullable String paymentId, @Nullable Long amountMinor) {
+    static boolean isTakenOver(Tx tx, RefundKey tombstone, @Nullable String paymentId, @Nullable Long amountMinor) {
         Condition isThisRequest = OPERATOR_ACTIONS
                 .PAYMENT_ID
                 .eq(paymentId)
@@ -281,12 +280,12 @@ public final class RejectedRequests {
 
     private static TransactionResult<Rejected> recordIfConflict(
             Tx tx, RefundKey key, RejectedRequestsRecord row, Rejected rejection) {
-        RefundJobsRecord stored = Objects.requireNonNull(Jobs.find(tx, key));
+        Refund stored = Objects.requireNonNull(Jobs.find(tx, key));
         Money amount = amount(row);
         boolean isOtherPayment = row.getPaymentId() != null
                 && !PaymentTables.storedId(tx, row.getCaller(), row.getPaymentId())
-                        .equals(stored.getPaymentId());
-        boolean isOtherAmount = amount != null && !amount.equals(Jobs.amount(stored));
+                        .equals(stored.paymentId());
+        boolean isOtherAmount = amount != null && !amount.equals(stored.amount());
         // With these codes, the key's refund is this very request.
         if (rejection.code().isStoredAsFailedRefund() || !(isOtherPayment || isOtherAmount)) {
             return TransactionResult.rollBack(rejection);

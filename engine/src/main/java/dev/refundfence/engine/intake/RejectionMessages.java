@@ -1,14 +1,12 @@
 package dev.refundfence.engine.intake;
-import dev.refundfence.engine.db.Tx;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.books.LockedPayment;
-import dev.refundfence.engine.books.PaymentTables;
 import dev.refundfence.engine.books.Payments;
 import dev.refundfence.engine.books.Payments.StoredPayment;
-import dev.refundfence.engine.fence.Jobs;
+import dev.refundfence.engine.db.Tx;
+import dev.refundfence.engine.refund.Refund;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
-import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.refund.IntakeResult.Conflict;
 import dev.refundfence.refund.IntakeResult.Rejected;
 import dev.refundfence.refund.RejectionCode;
@@ -37,20 +35,20 @@ public final class RejectionMessages {
     }
 
     /** {@code refundableMinor} is the balance at the first rejection, so that a repeated request gets the same response. */
-    static Rejected exceedsRefundable(RefundJobsRecord rejected, @Nullable Long refundableMinor) {
+    static Rejected exceedsRefundable(Refund rejected, @Nullable Long refundableMinor) {
         if (refundableMinor == null) {
             return new Rejected(
                     RejectionCode.EXCEEDS_REFUNDABLE,
                     "amount_minor: this request was rejected because it exceeded the payment's refundable balance at the time."
                             + " To refund a smaller amount, use a new key");
         }
-        String message = PaymentTables.asksForAll(rejected)
+        String message = rejected.asksForAll()
                 ? "all: the payment's refundable balance was zero"
-                : "amount_minor: you requested " + Jobs.amount(rejected) + ", but "
+                : "amount_minor: you requested " + rejected.amount() + ", but "
                         + (refundableMinor == 0
                                 ? "the payment's refundable balance was zero"
                                 : "the payment's refundable balance was only "
-                                        + new Money(refundableMinor, rejected.getCurrency())
+                                        + new Money(refundableMinor, rejected.currency())
                                         + ". To refund a smaller amount, use a new key");
         return new Rejected(RejectionCode.EXCEEDS_REFUNDABLE, message, refundableMinor);
     }
@@ -119,13 +117,13 @@ public final class RejectionMessages {
     }
 
     /** For a request that has the key of {@code stored}, and is not {@linkplain Replays#isRepeatOf a repeat of it}. */
-    public static Conflict conflict(RefundJobsRecord stored, ValidRefundRequest request) {
-        if (!stored.getPaymentId().equals(request.paymentId())) {
+    public static Conflict conflict(Refund stored, ValidRefundRequest request) {
+        if (!stored.paymentId().equals(request.paymentId())) {
             return conflict(stored, "is for a different payment");
         }
         if (request.all()
-                ? !request.hash().equals(stored.getRequestHash())
-                : !request.amount().equals(Jobs.amount(stored))) {
+                ? !request.hash().equals(stored.requestHash())
+                : !request.amount().equals(stored.amount())) {
             return conflict(
                     stored,
                     request.all()
@@ -138,14 +136,14 @@ public final class RejectionMessages {
 
     // Advise a new key only if the stored refund has paid nothing. Otherwise it may be the refund that the caller
     // means, with a mistyped amount, and a new key would pay it twice.
-    static Conflict conflict(RefundJobsRecord stored, String difference) {
-        String advice = switch (stored.getState()) {
+    static Conflict conflict(Refund stored, String difference) {
+        String advice = switch (stored.state()) {
             case FAILED, CANCELLED -> "That refund paid nothing. If the customer is still owed money, use a new key";
             default -> "A new key would request a second refund, so use one only if the customer is owed that as well";
         };
-        return new Conflict("operation_key: this key was already used for a refund of " + Jobs.amount(stored)
+        return new Conflict("operation_key: this key was already used for a refund of " + stored.amount()
                 + " for payment "
-                + stored.getPaymentId() + " (state: " + stored.getState().word() + "). This request " + difference
+                + stored.paymentId() + " (state: " + stored.state().word() + "). This request " + difference
                 + ", so nothing was changed. " + advice);
     }
 }

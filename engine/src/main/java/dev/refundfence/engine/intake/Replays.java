@@ -1,14 +1,14 @@
 package dev.refundfence.engine.intake;
-import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.engine.books.PaymentTables;
 import dev.refundfence.engine.db.DatabaseClock;
-import dev.refundfence.engine.fence.Jobs;
-import dev.refundfence.engine.fence.SentFields;
-import dev.refundfence.engine.fence.Transitions;
-import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.engine.db.Tx;
+import dev.refundfence.engine.refund.Jobs;
+import dev.refundfence.engine.refund.Refund;
+import dev.refundfence.engine.refund.SentFields;
+import dev.refundfence.engine.refund.Transitions;
 import dev.refundfence.refund.IntakeResult;
 import dev.refundfence.refund.IntakeResult.AlreadyAccepted;
 import dev.refundfence.refund.RejectionCode;
@@ -22,11 +22,11 @@ public final class Replays {
 
     /** The stored result or a key conflict; null if no refund has this key. */
     static @Nullable IntakeResult replayIfStored(Tx tx, ValidRefundRequest request) {
-        RefundJobsRecord stored = Jobs.find(tx, request.key());
+        Refund stored = Jobs.find(tx, request.key());
         if (stored == null) {
             return null;
         }
-        boolean hasStoredId = stored.getPaymentId().equals(request.paymentId());
+        boolean hasStoredId = stored.paymentId().equals(request.paymentId());
         return resultForStoredKey(tx, stored, hasStoredId ? request : withStoredPaymentId(tx, request));
     }
 
@@ -34,27 +34,26 @@ public final class Replays {
      * Whether the request is a retry of the refund stored under its key. If "all" resolved to 70.00, then both "all" and 70.00 are retries.
      * But "all" is not a retry of a request for 4.50, because the caller would wrongly conclude that the whole payment was refunded.
      */
-    public static boolean isRepeatOf(RefundJobsRecord stored, ValidRefundRequest request) {
+    public static boolean isRepeatOf(Refund stored, ValidRefundRequest request) {
         String hash = request.hash();
-        boolean isSameMoney = hash.equals(stored.getRequestHash())
-                || hash.equals(Jobs.request(stored).hash());
+        boolean isSameMoney = hash.equals(stored.requestHash())
+                || hash.equals(stored.request().hash());
         return isSameMoney && SentFields.areSame(stored, request.extras());
     }
 
-    private static IntakeResult resultForStoredKey(
-            Tx tx, RefundJobsRecord stored, ValidRefundRequest request) {
+    private static IntakeResult resultForStoredKey(Tx tx, Refund stored, ValidRefundRequest request) {
         if (!isRepeatOf(stored, request)) {
             return RejectionMessages.conflict(stored, request);
         }
-        if (!stored.getRejected()) {
-            return new AlreadyAccepted(Jobs.status(stored, DatabaseClock.read(tx)));
+        if (!stored.isRejected()) {
+            return new AlreadyAccepted(stored.status(DatabaseClock.read(tx)));
         }
-        if (RejectionCode.of(stored.getFailureCode()) == RejectionCode.BALANCE_CHANGED) {
+        if (RejectionCode.of(stored.failureCode()) == RejectionCode.BALANCE_CHANGED) {
             return RejectionMessages.balanceChangedEarlier();
         }
         Long leftMinor = tx.select(Transitions.refundableMinorAtRejection())
                 .from(REFUND_JOBS)
-                .where(REFUND_JOBS.ID.eq(stored.getId()))
+                .where(REFUND_JOBS.ID.eq(stored.id()))
                 .fetchSingle()
                 .value1();
         return RejectionMessages.exceedsRefundable(stored, leftMinor);

@@ -1,5 +1,4 @@
 package dev.refundfence.engine.intake;
-import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.ACTS_ALONE;
 import static dev.refundfence.engine.schema.Tables.DAILY_TOTALS_ALONE;
@@ -8,6 +7,7 @@ import dev.refundfence.engine.books.LockedPayment;
 import dev.refundfence.engine.books.Payment;
 import dev.refundfence.engine.books.PaymentTables;
 import dev.refundfence.engine.db.DatabaseClock;
+import dev.refundfence.engine.db.Tx;
 import dev.refundfence.engine.intake.rules.SingleOperatorAllowance;
 import dev.refundfence.engine.schema.tables.records.ActsAloneRecord;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;

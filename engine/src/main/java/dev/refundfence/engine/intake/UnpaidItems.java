@@ -1,5 +1,4 @@
 package dev.refundfence.engine.intake;
-import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.CONFLICTING_REQUESTS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
@@ -11,12 +10,13 @@ import dev.refundfence.core.Sha256;
 import dev.refundfence.engine.books.LockedPayment;
 import dev.refundfence.engine.db.OperatorActions;
 import dev.refundfence.engine.db.OperatorActions.Action;
-import dev.refundfence.engine.db.OperatorActions.ActionTarget;
 import dev.refundfence.engine.db.OperatorActions.Kind;
-import dev.refundfence.engine.fence.Jobs;
+import dev.refundfence.engine.db.Tx;
 import dev.refundfence.engine.intake.RejectedRequests.RejectedRequest;
+import dev.refundfence.engine.refund.Jobs;
+import dev.refundfence.engine.refund.Refund;
+import dev.refundfence.engine.refund.UnclaimedRefund;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
-import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.types.UnpaidItem;
 import dev.refundfence.engine.types.WaitsFor;
 import java.util.List;
@@ -65,8 +65,8 @@ public final class UnpaidItems {
      *
      * @return the item's key; null if no item was removed
      */
-    static @Nullable String closePredecessor(LockedPayment payment, RefundJobsRecord refund) {
-        if (!refund.getOperationKey().endsWith(SUCCESSOR_SUFFIX)) {
+    static @Nullable String closePredecessor(LockedPayment payment, Refund refund) {
+        if (!refund.operationKey().endsWith(SUCCESSOR_SUFFIX)) {
             return null;
         }
         List<Candidate> items = Stream.concat(
@@ -86,29 +86,29 @@ public final class UnpaidItems {
         return closedKey;
     }
 
-    private static List<Candidate> unpaidRefunds(LockedPayment payment, RefundJobsRecord refund) {
+    private static List<Candidate> unpaidRefunds(LockedPayment payment, Refund refund) {
         Tx tx = payment.tx;
         return tx.select(REFUND_JOBS.ID, REFUND_JOBS.OPERATION_KEY, REFUND_JOBS.AMOUNT_MINOR, REFUND_JOBS.REJECTED)
                 .from(REFUND_JOBS.forceIndex("ix_refund_jobs_payment"))
-                .where(REFUND_JOBS.CALLER.eq(refund.getCaller()), REFUND_JOBS.PAYMENT_ID.eq(refund.getPaymentId()))
+                .where(REFUND_JOBS.CALLER.eq(refund.caller()), REFUND_JOBS.PAYMENT_ID.eq(refund.paymentId()))
                 .and(REFUND_JOBS.SUMMED.eq(false))
                 .and(REFUND_JOBS.WAITS_FOR.in(WaitsFor.followUps()))
-                .and(REFUND_JOBS.AMOUNT_MINOR.le(refund.getAmountMinor()))
+                .and(REFUND_JOBS.AMOUNT_MINOR.le(refund.amountMinor()))
                 .orderBy(REFUND_JOBS.ID.desc())
                 .fetch(row -> new Candidate(
                         row.value2(),
                         row.value3(),
                         row.value4() && row.value2().endsWith(SUCCESSOR_SUFFIX),
-                        () -> Jobs.markHandled(tx, row.value1())));
+                        () -> UnclaimedRefund.markHandled(tx, row.value1())));
     }
 
-    private static List<Candidate> conflicts(LockedPayment payment, RefundJobsRecord refund) {
+    private static List<Candidate> conflicts(LockedPayment payment, Refund refund) {
         Tx tx = payment.tx;
         return tx.selectFrom(CONFLICTING_REQUESTS)
-                .where(ConflictingRequests.IS_OPEN, CONFLICTING_REQUESTS.CALLER.eq(refund.getCaller()))
+                .where(ConflictingRequests.IS_OPEN, CONFLICTING_REQUESTS.CALLER.eq(refund.caller()))
                 .and(CONFLICTING_REQUESTS.PAYMENT_ID.in(idsOf(payment)))
-                .and(CONFLICTING_REQUESTS.CURRENCY.eq(refund.getCurrency()))
-                .and(CONFLICTING_REQUESTS.AMOUNT_MINOR.le(refund.getAmountMinor()))
+                .and(CONFLICTING_REQUESTS.CURRENCY.eq(refund.currency()))
+                .and(CONFLICTING_REQUESTS.AMOUNT_MINOR.le(refund.amountMinor()))
                 .fetch(row -> new Candidate(
                         row.getOperationKey(),
                         Objects.requireNonNull(row.getAmountMinor()),
@@ -117,10 +117,10 @@ public final class UnpaidItems {
                                 tx, row.getCaller(), row.getOperationKey(), row.getRequestHash())));
     }
 
-    private static boolean isSuccessor(RefundJobsRecord refund, String key) {
+    private static boolean isSuccessor(Refund refund, String key) {
         return Stream.iterate(successorOf(key), UnpaidItems::successorOf)
                 .limit(MAX_SUCCESSORS)
-                .anyMatch(refund.getOperationKey()::equals);
+                .anyMatch(refund.operationKey()::equals);
     }
 
     /**
@@ -129,22 +129,21 @@ public final class UnpaidItems {
      *
      * @return false if the inbox has no such item about this payment, for example because a colleague has just refunded it
      */
-    static boolean tryToClose(LockedPayment payment, UnpaidItem item, RefundJobsRecord refund, String operator) {
+    static boolean tryToClose(LockedPayment payment, UnpaidItem item, Refund refund, String operator) {
         Tx tx = payment.tx;
-        var key = new RefundKey(new Caller(refund.getCaller()), item.key());
-        String reason = "refunded as " + refund.getOperationKey();
-        RefundJobsRecord unpaid = item instanceof UnpaidItem.OfKey ? Jobs.find(tx, key) : null;
+        var key = new RefundKey(new Caller(refund.caller()), item.key());
+        String reason = "refunded as " + refund.operationKey();
+        Refund unpaid = item instanceof UnpaidItem.OfKey ? Jobs.find(tx, key) : null;
         if (unpaid != null) {
-            if (!unpaid.getPaymentId().equals(refund.getPaymentId()) || !Jobs.markHandled(tx, unpaid.getId())) {
+            if (!unpaid.paymentId().equals(refund.paymentId()) || !UnclaimedRefund.markHandled(tx, unpaid.id())) {
                 return false;
             }
-            OperatorActions.record(
-                    tx, new Action(operator, Kind.HANDLE_RETURN, ActionTarget.refund(unpaid), null, reason));
+            OperatorActions.record(tx, new Action(operator, Kind.HANDLE_RETURN, unpaid.actionTarget(), null, reason));
             return true;
         }
         RejectedRequest request = RejectedRequests.find(tx, key.caller(), item);
         return request != null
-                && refund.getPaymentId().equals(request.registeredPaymentId())
+                && refund.paymentId().equals(request.registeredPaymentId())
                 && RejectedRequests.tryToDismiss(tx, request, operator, reason);
     }
 

@@ -1,5 +1,4 @@
 package dev.refundfence.engine.migration;
-import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.BATCHES;
 import static dev.refundfence.engine.schema.Tables.BATCH_VERDICTS;
@@ -10,6 +9,7 @@ import dev.refundfence.engine.batch.BatchReports.Total;
 import dev.refundfence.engine.batch.BatchReports.WarnedLines;
 import dev.refundfence.engine.batch.LineWarning;
 import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.db.Tx;
 import dev.refundfence.engine.types.LineVerdict;
 import java.util.List;
 import java.util.Set;
@@ -68,8 +68,7 @@ record ConvertedBatches(Transactions transactions) {
                         .where(isPayable)
                         .fetchSingle()
                         .value1();
-        List<WarnedLines> warned = tx.select(
-                        BATCH_VERDICTS.WARNINGS, DSL.count(), DSL.sum(BATCH_VERDICTS.AMOUNT_MINOR))
+        List<WarnedLines> warned = tx.select(BATCH_VERDICTS.WARNINGS, DSL.count(), DSL.sum(BATCH_VERDICTS.AMOUNT_MINOR))
                 .from(BATCH_VERDICTS)
                 .where(isPayable, BATCH_VERDICTS.WARNINGS.ne(""))
                 .groupBy(BATCH_VERDICTS.WARNINGS)

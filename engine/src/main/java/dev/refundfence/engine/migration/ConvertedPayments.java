@@ -1,17 +1,17 @@
 package dev.refundfence.engine.migration;
-import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.CASES;
-import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.engine.books.Cases;
 import dev.refundfence.engine.books.LockedPayment;
-import dev.refundfence.engine.books.outbox.OutboxWriter;
 import dev.refundfence.engine.books.rules.CompleteBooks;
 import dev.refundfence.engine.books.rules.PaymentBooks.Refund;
 import dev.refundfence.engine.db.Transactions;
-import dev.refundfence.engine.fence.CancelRule;
-import dev.refundfence.engine.fence.LockedRefund;
+import dev.refundfence.engine.db.Tx;
+import dev.refundfence.engine.refund.CancelRule;
+import dev.refundfence.engine.refund.LockedRefund;
+import dev.refundfence.engine.refund.RefundEvents;
+import dev.refundfence.engine.refund.SeenAmounts;
 import dev.refundfence.engine.schema.tables.records.CasesRecord;
 import dev.refundfence.engine.types.CaseReason;
 import java.util.List;
@@ -47,8 +47,8 @@ record ConvertedPayments(Transactions transactions, Consumer<String> progress) {
     }
 
     private int countLeft() {
-        return transactions.read(tx ->
-                tx.fetchSingle("SELECT COUNT(*) FROM conversion_payments").get(0, int.class));
+        return transactions.read(
+                tx -> tx.fetchSingle("SELECT COUNT(*) FROM conversion_payments").get(0, int.class));
     }
 
     private static int convert(Tx tx, String caller, String paymentId) {
@@ -63,10 +63,7 @@ record ConvertedPayments(Transactions transactions, Consumer<String> progress) {
         for (Refund refund : books.refunds()) {
             long seenMinor = seen.by(refund);
             if (seenMinor != refund.seenMinor()) {
-                tx.update(REFUND_JOBS)
-                        .set(REFUND_JOBS.SEEN_MINOR, seenMinor)
-                        .where(REFUND_JOBS.ID.eq(refund.id()))
-                        .execute();
+                SeenAmounts.set(tx, refund.id(), seenMinor);
             }
         }
 
@@ -81,10 +78,10 @@ record ConvertedPayments(Transactions transactions, Consumer<String> progress) {
         LockedRefund refund = LockedRefund.lock(tx, stopped.get("job_id", long.class));
         String cancelledBy = stopped.get("cancelled_by", String.class);
         if (cancelledBy != null && CancelRule.canCancel(refund)) {
-            boolean isWithBatch = cancelledBy.equals("batch " + refund.row().getBatchId());
+            boolean isWithBatch = cancelledBy.equals("batch " + refund.row().batchId());
             CancelRule.cancel(refund, cancelledBy, isWithBatch ? "batch_cancelled" : null);
         } else if (stopped.get("review_reason") != null) {
-            OutboxWriter.publish(tx, "refund.manual_review", refund.row(), null, null, null);
+            RefundEvents.publish(tx, "refund.manual_review", refund.row(), null, null);
         }
     }
 

@@ -1,13 +1,12 @@
 package dev.refundfence.engine.migration;
-import dev.refundfence.engine.types.Policy;
-import dev.refundfence.engine.Engine;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.refundfence.engine.Engine;
 import dev.refundfence.engine.db.DatabaseLogin;
 import dev.refundfence.engine.db.Databases;
 import dev.refundfence.engine.db.SchemaHistory;
 import dev.refundfence.engine.db.SchemaHistory.Status;
-import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.types.Policy;
 import java.util.List;
 import java.util.function.Consumer;
 import org.flywaydb.core.api.MigrationInfo;
@@ -33,8 +32,7 @@ public record Schema(DatabaseLogin migrating, Policy policy, Consumer<String> pr
 
     /** Runs {@link #migrate(String, List)} with the default settings, and prints nothing. */
     public static void migrate(DatabaseLogin migrating, @Nullable String applicationUser, List<String> hosts) {
-        new Schema(migrating, Policy.DEFAULT, _ -> {})
-                .migrate(applicationUser, hosts);
+        new Schema(migrating, Policy.DEFAULT, _ -> {}).migrate(applicationUser, hosts);
     }
 
     /**

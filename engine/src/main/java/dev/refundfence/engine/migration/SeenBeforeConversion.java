@@ -1,10 +1,10 @@
 package dev.refundfence.engine.migration;
-import dev.refundfence.engine.db.Tx;
 
 import dev.refundfence.engine.books.rules.CompleteBooks;
 import dev.refundfence.engine.books.rules.DuplicateRule.ExternalMoney;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.PaymentBooks.Refund;
+import dev.refundfence.engine.db.Tx;
 import dev.refundfence.engine.schema.tables.records.CasesRecord;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import dev.refundfence.engine.types.CaseReason;
@@ -29,8 +29,7 @@ record SeenBeforeConversion(CompleteBooks books, List<Answer> bothOwed, List<Cas
             @Nullable Long outflowId,
             @Nullable Long otherRefundId) {}
 
-    static SeenBeforeConversion read(
-            Tx tx, PaymentsRecord payment, CompleteBooks books, List<CasesRecord> oldCases) {
+    static SeenBeforeConversion read(Tx tx, PaymentsRecord payment, CompleteBooks books, List<CasesRecord> oldCases) {
         List<Answer> answers = tx.fetch(
                         "SELECT job_id, outflow_id, other_job_id FROM suspect_answers WHERE caller = ? AND payment_id = ? AND NOT paid",
                         payment.getCaller(),

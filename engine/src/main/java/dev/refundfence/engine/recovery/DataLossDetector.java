@@ -1,5 +1,4 @@
 package dev.refundfence.engine.recovery;
-import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.RECOVERY_STATE;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
@@ -10,7 +9,8 @@ import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.RecoveryMode;
 import dev.refundfence.engine.db.ReplicationGroup;
 import dev.refundfence.engine.db.Transactions;
-import dev.refundfence.engine.fence.Jobs;
+import dev.refundfence.engine.db.Tx;
+import dev.refundfence.engine.refund.Jobs;
 import dev.refundfence.engine.schema.tables.records.RecoveryStateRecord;
 import dev.refundfence.engine.types.RecoveryCause;
 import dev.refundfence.refund.RefundState;
@@ -124,7 +124,7 @@ public final class DataLossDetector {
         state.setChangedAt(DatabaseClock.read(tx));
         state.update();
         tx.afterCommit(() -> LOG.error(
-                        "recovery_mode: no refunds are being sent because {}. Run 'refunds recovery status' for the next step",
-                        cause.text()));
+                "recovery_mode: no refunds are being sent because {}. Run 'refunds recovery status' for the next step",
+                cause.text()));
     }
 }

@@ -1,5 +1,4 @@
 package dev.refundfence.engine.recovery;
-import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.RECOVERY_STATE;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
@@ -11,10 +10,11 @@ import dev.refundfence.engine.db.OperatorActions.Action;
 import dev.refundfence.engine.db.OperatorActions.Kind;
 import dev.refundfence.engine.db.RecoveryMode;
 import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.db.Tx;
 import dev.refundfence.engine.dispatch.ProviderControls;
 import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.AuditInfo;
-import dev.refundfence.engine.fence.DataLossReview;
-import dev.refundfence.engine.fence.LockedRefund;
+import dev.refundfence.engine.refund.DataLossReview;
+import dev.refundfence.engine.refund.LockedRefund;
 import dev.refundfence.engine.schema.tables.records.RecoveryStateRecord;
 import dev.refundfence.engine.types.RecoveryCause;
 import dev.refundfence.refund.RefundState;

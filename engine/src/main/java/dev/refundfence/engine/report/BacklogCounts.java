@@ -1,5 +1,4 @@
 package dev.refundfence.engine.report;
-import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.BATCHES;
 import static dev.refundfence.engine.schema.Tables.OUTBOX_EVENTS;
@@ -10,10 +9,11 @@ import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.db.Tx;
+import dev.refundfence.engine.dispatch.LowBalances;
+import dev.refundfence.engine.dispatch.LowBalances.LowBalance;
 import dev.refundfence.engine.dispatch.rules.Slowdown;
-import dev.refundfence.engine.fence.LowBalances;
-import dev.refundfence.engine.fence.LowBalances.LowBalance;
-import dev.refundfence.engine.fence.WaitingRefunds;
+import dev.refundfence.engine.refund.WaitingRefunds;
 import dev.refundfence.engine.report.BacklogCounts.Backlog.JobCount;
 import dev.refundfence.engine.review.Orphans;
 import dev.refundfence.engine.review.Reviews;

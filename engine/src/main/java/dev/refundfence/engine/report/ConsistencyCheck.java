@@ -1,5 +1,4 @@
 package dev.refundfence.engine.report;
-import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.CASES;
 import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
@@ -10,6 +9,7 @@ import dev.refundfence.engine.books.Cases;
 import dev.refundfence.engine.books.PaymentTables;
 import dev.refundfence.engine.books.rules.CompleteBooks;
 import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.db.Tx;
 import dev.refundfence.engine.schema.tables.records.CasesRecord;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import java.util.ArrayList;

@@ -5,7 +5,7 @@ import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.db.VisibleCallers;
-import dev.refundfence.engine.fence.WaitingRefunds;
+import dev.refundfence.engine.refund.WaitingRefunds;
 import dev.refundfence.engine.types.TransitionCause;
 import dev.refundfence.refund.RefundState;
 import java.math.BigInteger;

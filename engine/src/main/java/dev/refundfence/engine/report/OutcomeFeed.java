@@ -1,5 +1,4 @@
 package dev.refundfence.engine.report;
-import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.OUTBOX_EVENTS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
@@ -9,6 +8,7 @@ import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.PageCursor;
 import dev.refundfence.engine.db.RecoveryMode;
 import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.db.Tx;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -111,8 +111,7 @@ public record OutcomeFeed(Transactions transactions) {
                 .fetch(Records.mapping(PageCursor::new));
     }
 
-    private static List<RefundQueries.RefundWithExtras> endedBy(
-            Tx tx, Caller caller, List<PageCursor> events) {
+    private static List<RefundQueries.RefundWithExtras> endedBy(Tx tx, Caller caller, List<PageCursor> events) {
         List<Long> jobIds = tx.select(OUTBOX_EVENTS.JOB_ID)
                 .from(OUTBOX_EVENTS.forceIndex("PRIMARY"))
                 .where(OUTBOX_EVENTS.ID.in(events.stream().map(PageCursor::id).toList()))

@@ -1,5 +1,4 @@
 package dev.refundfence.engine.report;
-import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.DISPUTE_REPORTS;
 import static dev.refundfence.engine.schema.Tables.PAYMENTS;
@@ -11,6 +10,7 @@ import dev.refundfence.engine.books.PaymentTables;
 import dev.refundfence.engine.books.Payments.StoredPayment;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.db.Tx;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import java.time.Duration;
 import java.time.Instant;

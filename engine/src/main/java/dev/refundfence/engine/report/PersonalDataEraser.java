@@ -1,5 +1,4 @@
 package dev.refundfence.engine.report;
-import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.BATCHES;
 import static dev.refundfence.engine.schema.Tables.BATCH_LINES;
@@ -22,7 +21,8 @@ import dev.refundfence.engine.db.OperatorActions.ActionTarget;
 import dev.refundfence.engine.db.OperatorActions.Kind;
 import dev.refundfence.engine.db.RollingScan;
 import dev.refundfence.engine.db.Transactions;
-import dev.refundfence.engine.fence.MetadataIndex;
+import dev.refundfence.engine.db.Tx;
+import dev.refundfence.engine.refund.MetadataIndex;
 import dev.refundfence.engine.review.Orphans;
 import dev.refundfence.engine.schema.tables.RefundJobs;
 import dev.refundfence.engine.schema.tables.ReviewResolutions;

@@ -1,22 +1,21 @@
 package dev.refundfence.engine.report;
-import dev.refundfence.engine.db.Tx;
-import dev.refundfence.engine.types.ProviderDirectory;
 
 import static dev.refundfence.engine.schema.Tables.PROVIDER_CONTROLS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.db.Tx;
 import dev.refundfence.engine.dispatch.rules.Slowdown;
-import dev.refundfence.engine.fence.Jobs;
+import dev.refundfence.engine.refund.Jobs;
+import dev.refundfence.engine.refund.Refund;
 import dev.refundfence.engine.schema.tables.records.ProviderControlsRecord;
-import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.engine.types.ProviderDirectory;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.refund.RefundState;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.function.Function;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
@@ -53,29 +52,30 @@ public record QueuePositions(Transactions transactions, ProviderDirectory provid
             return null;
         }
         return transactions.read(tx -> {
-            RefundJobsRecord row =
-                    tx.fetchOne(REFUND_JOBS, Jobs.hasKey(refund.key()), REFUND_JOBS.DUE_AT.le(DatabaseClock.NOW));
-            if (row == null || !row.getLane().isSendLane()) {
+            Refund row = tx.selectFrom(REFUND_JOBS)
+                    .where(Jobs.hasKey(refund.key()), REFUND_JOBS.DUE_AT.le(DatabaseClock.NOW))
+                    .fetchOne(Jobs::toRefund);
+            if (row == null || !row.lane().isSendLane()) {
                 return null;
             }
             long position = countAhead(tx, row) + 1;
             return new QueuePosition(
-                    position, position == MAX_POSITION ? null : expectedSendAt(tx, row.getProvider(), position));
+                    position, position == MAX_POSITION ? null : expectedSendAt(tx, row.provider(), position));
         });
     }
 
-    private static long countAhead(Tx tx, RefundJobsRecord row) {
+    private static long countAhead(Tx tx, Refund row) {
         return tx.fetchCount(DSL.selectOne()
                 .from(REFUND_JOBS.forceIndex("ix_refund_jobs_queue"))
                 .where(
-                        REFUND_JOBS.PROVIDER.eq(row.getProvider()),
-                        REFUND_JOBS.PROVIDER_ACCOUNT.eq(row.getProviderAccount()),
-                        REFUND_JOBS.LANE.eq(row.getLane()),
-                        REFUND_JOBS.CALLER.eq(row.getCaller()),
+                        REFUND_JOBS.PROVIDER.eq(row.provider()),
+                        REFUND_JOBS.PROVIDER_ACCOUNT.eq(row.providerAccount()),
+                        REFUND_JOBS.LANE.eq(row.lane()),
+                        REFUND_JOBS.CALLER.eq(row.caller()),
                         REFUND_JOBS
                                 .DUE_AT
-                                .lt(row.getDueAt())
-                                .or(REFUND_JOBS.DUE_AT.eq(row.getDueAt()).and(REFUND_JOBS.ID.lt(row.getId()))))
+                                .lt(row.dueAt())
+                                .or(REFUND_JOBS.DUE_AT.eq(row.dueAt()).and(REFUND_JOBS.ID.lt(row.id()))))
                 .limit(MAX_POSITION - 1)
                 .asTable("front"));
     }

@@ -1,5 +1,4 @@
 package dev.refundfence.engine.report;
-import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.PAYMENTS;
 import static dev.refundfence.engine.schema.Tables.PROVIDER_OBSERVATIONS;
@@ -18,16 +17,16 @@ import dev.refundfence.engine.books.Payments.StoredPayment;
 import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.db.ReportedFailureCode;
 import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.db.Tx;
 import dev.refundfence.engine.db.VisibleCallers;
-import dev.refundfence.engine.fence.Jobs;
-import dev.refundfence.engine.fence.SentFields;
-import dev.refundfence.engine.fence.Transitions;
-import dev.refundfence.engine.fence.Waits;
-import dev.refundfence.engine.fence.evidence.ObservationLog;
+import dev.refundfence.engine.refund.Jobs;
+import dev.refundfence.engine.refund.ObservationLog;
+import dev.refundfence.engine.refund.Refund;
+import dev.refundfence.engine.refund.SentFields;
+import dev.refundfence.engine.refund.Transitions;
 import dev.refundfence.engine.review.Reviews;
 import dev.refundfence.engine.review.rules.OtherRefundTotals;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
-import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.types.HoldReason;
 import dev.refundfence.engine.types.WaitsFor;
 import dev.refundfence.refund.ValidRefundRequest;
@@ -155,7 +154,7 @@ public record RefundQueries(Transactions transactions) {
 
     static RefundWithExtras toRefundWithExtras(Record row) {
         RefundDetails.Refund refund = row.into(RefundDetails.Refund.class);
-        Map<String, String> metadata = Jobs.metadata(refund.operationKey(), row.get(REFUND_JOBS.METADATA));
+        Map<String, String> metadata = SentFields.metadata(refund.operationKey(), row.get(REFUND_JOBS.METADATA));
         return new RefundWithExtras(
                 refund,
                 new ValidRefundRequest.Extras(
@@ -170,7 +169,7 @@ public record RefundQueries(Transactions transactions) {
     /** Null if there is no such refund. */
     public @Nullable RefundDetails details(RefundKey key) {
         return transactions.read(tx -> {
-            RefundJobsRecord refund = Jobs.find(tx, key);
+            Refund refund = Jobs.find(tx, key);
             return refund == null ? null : details(tx, refund);
         });
     }
@@ -199,8 +198,8 @@ public record RefundQueries(Transactions transactions) {
         });
     }
 
-    private static RefundDetails details(Tx tx, RefundJobsRecord row) {
-        long jobId = row.getId();
+    private static RefundDetails details(Tx tx, Refund row) {
+        long jobId = row.id();
         var claims = claims(tx, jobId);
         var evidence = evidence(tx, jobId);
         var transitions = transitions(tx, jobId);
@@ -216,9 +215,9 @@ public record RefundQueries(Transactions transactions) {
                 evidence,
                 transitions,
                 resolutions,
-                Optional.ofNullable(Waits.holdReason(row)).map(HoldReason::word).orElse(null),
-                LowerCaseEnum.wordOrNull(Waits.stopReason(row)),
-                row.getRequestedBy());
+                Optional.ofNullable(row.holdReason()).map(HoldReason::word).orElse(null),
+                LowerCaseEnum.wordOrNull(row.stopReason()),
+                row.requestedBy());
     }
 
     private static List<RefundDetails.Claim> claims(Tx tx, long jobId) {

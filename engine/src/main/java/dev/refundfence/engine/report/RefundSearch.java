@@ -1,5 +1,4 @@
 package dev.refundfence.engine.report;
-import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.db.Filters.equalIfGiven;
 import static dev.refundfence.engine.db.Filters.within;
@@ -11,6 +10,7 @@ import dev.refundfence.engine.books.PaymentTables;
 import dev.refundfence.engine.books.Payments.StoredPayment;
 import dev.refundfence.engine.db.PageCursor;
 import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.db.Tx;
 import dev.refundfence.engine.db.VisibleCallers;
 import dev.refundfence.engine.report.RefundQueries.RefundWithExtras;
 import dev.refundfence.engine.report.SearchCandidates.Window;
@@ -54,7 +54,6 @@ public record RefundSearch(Transactions transactions, List<String> metadataField
                                     REFUND_TRANSITIONS.CAUSE.eq(TransitionCause.DECLARED)))
                     .gt(0));
 
-
     /**
      * A page of matches, newest first.
      *
@@ -78,8 +77,7 @@ public record RefundSearch(Transactions transactions, List<String> metadataField
 
     /** At most {@code limit} matches. {@code after} is null for the first page. */
     public Page page(RefundFilter filter, @Nullable PageCursor after, int limit) {
-        return transactions.read(
-                tx -> SearchPlan.of(tx, filter, metadataFields).page(tx, after, limit));
+        return transactions.read(tx -> SearchPlan.of(tx, filter, metadataFields).page(tx, after, limit));
     }
 
     /**
@@ -150,8 +148,7 @@ public record RefundSearch(Transactions transactions, List<String> metadataField
 
     // Reads each currency and caller by itself, in the order of the index. A single statement would read all payments
     // of a common price to find the few of a small shop or in a rare currency.
-    private static Stream<PaymentsRecord> newestPayments(
-            Tx tx, SearchedAmount amount, RefundFilter filter, int limit) {
+    private static Stream<PaymentsRecord> newestPayments(Tx tx, SearchedAmount amount, RefundFilter filter, int limit) {
         Table<PaymentsRecord> byAmount = PAYMENTS.forceIndex("ix_payments_amount");
         Condition ofAmount = PAYMENTS.CAPTURED_MINOR.eq(amount.minor());
         return tx

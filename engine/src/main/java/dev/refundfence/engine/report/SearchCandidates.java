@@ -1,5 +1,4 @@
 package dev.refundfence.engine.report;
-import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.db.Filters.equalIfGiven;
 import static dev.refundfence.engine.db.Filters.within;
@@ -7,6 +6,7 @@ import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.engine.db.PageCursor;
+import dev.refundfence.engine.db.Tx;
 import dev.refundfence.refund.RefundState;
 import java.time.Instant;
 import java.util.Comparator;

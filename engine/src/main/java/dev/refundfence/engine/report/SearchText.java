@@ -1,5 +1,4 @@
 package dev.refundfence.engine.report;
-import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.METADATA_INDEX;
 import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
@@ -10,7 +9,8 @@ import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.db.CaseInsensitiveLookup;
-import dev.refundfence.engine.fence.MetadataIndex;
+import dev.refundfence.engine.db.Tx;
+import dev.refundfence.engine.refund.MetadataIndex;
 import dev.refundfence.engine.report.SearchCandidates.Range;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import java.util.ArrayList;
@@ -178,8 +178,7 @@ record SearchText(List<Range> ranges, Condition matches) {
                         REFUND_JOBS.CALLER.in(callers(tx)).and(REFUND_JOBS.OPERATION_KEY.in(keys)))
                 .union(selectRefundIds(
                         REFUND_JOBS.PROVIDER_REFUND_ID.in(caseVariantsIn(tx, REFUND_JOBS.PROVIDER_REFUND_ID, text))))
-                .union(selectRefundIds(
-                        REFUND_JOBS.PROVIDER_KEY.in(caseVariantsIn(tx, REFUND_JOBS.PROVIDER_KEY, text))))
+                .union(selectRefundIds(REFUND_JOBS.PROVIDER_KEY.in(caseVariantsIn(tx, REFUND_JOBS.PROVIDER_KEY, text))))
                 .union(selectRefundIdsByBankReference(references.toArray(String[]::new)));
         return tx.fetch(named).map(Record1::value1);
     }

@@ -1,6 +1,4 @@
 package dev.refundfence.engine.report;
-import dev.refundfence.engine.db.Tx;
-import dev.refundfence.engine.types.ProviderDirectory;
 
 import static dev.refundfence.engine.schema.Tables.PROVIDER_CONTROLS;
 import static dev.refundfence.engine.schema.Tables.PROVIDER_OBSERVATIONS;
@@ -13,16 +11,17 @@ import dev.refundfence.engine.batch.BatchReports;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.RecoveryMode;
 import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.db.Tx;
 import dev.refundfence.engine.dispatch.StallCause;
 import dev.refundfence.engine.dispatch.WorkQueue;
-import dev.refundfence.engine.fence.Jobs;
-import dev.refundfence.engine.fence.Waits;
-import dev.refundfence.engine.fence.rules.SendRules;
+import dev.refundfence.engine.refund.Jobs;
+import dev.refundfence.engine.refund.Refund;
+import dev.refundfence.engine.refund.rules.SendRules;
 import dev.refundfence.engine.schema.tables.records.ProviderControlsRecord;
 import dev.refundfence.engine.schema.tables.records.RefundAttemptsRecord;
-import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.types.Lane;
 import dev.refundfence.engine.types.OutcomeKind;
+import dev.refundfence.engine.types.ProviderDirectory;
 import dev.refundfence.engine.types.ReportSource;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
@@ -37,6 +36,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -59,9 +59,7 @@ import org.jspecify.annotations.Nullable;
  * @param whyCannotSend why the database or Temporal keeps this instance from sending; null if neither does
  */
 public record Stalls(
-        Transactions transactions,
-        ProviderDirectory providers,
-        Supplier<@Nullable StallCause> whyCannotSend) {
+        Transactions transactions, ProviderDirectory providers, Supplier<@Nullable StallCause> whyCannotSend) {
 
     /**
      * How long refunds may wait without progress. It is longer than a restart or the takeover of a claim, and short
@@ -120,7 +118,9 @@ public record Stalls(
                 QueuedRefund stuck = findStuck(tx, account, sample, now.minus(THRESHOLD));
                 if (stuck != null) {
                     stalls.add(new Stall(
-                            account.provider(), diagnoseCause(tx, account, sample, now), Jobs.key(stuck.row())));
+                            account.provider(),
+                            diagnoseCause(tx, account, sample, now),
+                            stuck.row().key()));
                 }
             });
             return new Report(stalls, queueWaits, BatchReports.stuckBatchIds(tx, now.minus(THRESHOLD)));
@@ -131,8 +131,7 @@ public record Stalls(
      * Finds a sampled refund that has waited for a send or a lookup from before {@code since}, while the provider has answered no such
      * call for any refund of the account. Null if there is none.
      */
-    private static @Nullable QueuedRefund findStuck(
-            Tx tx, Account account, List<QueuedRefund> sample, Instant since) {
+    private static @Nullable QueuedRefund findStuck(Tx tx, Account account, List<QueuedRefund> sample, Instant since) {
         for (NextAction kind : NextAction.values()) {
             Optional<QueuedRefund> stuck = sample.stream()
                     .filter(waiting -> waiting.waitsFor(kind) && waiting.wasDueBefore(since))
@@ -156,10 +155,10 @@ public record Stalls(
         Function<QueuedRefund, Instant> begun =
                 waiting -> waiting.lastTwoCallsWithOutcome(kind).getLast().getClaimedAt();
         return sample.stream()
-                .filter(waiting -> waiting.row().getCreatedAt().isBefore(since) && waiting.isUnansweredTwice(kind))
+                .filter(waiting -> waiting.row().createdAt().isBefore(since) && waiting.isUnansweredTwice(kind))
                 .max(Comparator.comparing(begun))
-                .filter(waiting -> !hasProviderAnswered(
-                        tx, account, kind, Collections.min(List.of(begun.apply(waiting), since))));
+                .filter(waiting ->
+                        !hasProviderAnswered(tx, account, kind, Collections.min(List.of(begun.apply(waiting), since))));
     }
 
     private static boolean hadRefundSpecificStop(Tx tx, Account account, NextAction kind, Instant since) {
@@ -231,16 +230,16 @@ public record Stalls(
     private record Account(String provider, String name) {}
 
     /** A refund in a queue, with its last {@link #CLAIMS_READ_PER_REFUND} claims or as many as it has, the newest first. */
-    private record QueuedRefund(RefundJobsRecord row, List<RefundAttemptsRecord> claims) {
+    private record QueuedRefund(Refund row, List<RefundAttemptsRecord> claims) {
 
         boolean waitsFor(NextAction kind) {
-            return row.getNextAction() == kind;
+            return row.nextAction() == kind;
         }
 
         // If the refund has the provider's id, the provider has received it, so its unanswered sends are no sign of a
         // stall.
         boolean isUnansweredTwice(NextAction kind) {
-            return (kind != NextAction.SEND || row.getProviderRefundId() == null)
+            return (kind != NextAction.SEND || row.providerRefundId() == null)
                     && lastTwoCallsWithOutcome(kind).stream()
                                     .filter(QueuedRefund::isUnanswered)
                                     .count()
@@ -255,30 +254,29 @@ public record Stalls(
         }
 
         Lane lane() {
-            return row.getLane();
+            return row.lane();
         }
 
         // Does not use the column due_at, which the dispatcher moves each time it releases the refund. By that column,
         // a refund that no workflow picks up would never look overdue.
         boolean wasDueBefore(Instant time) {
-            Instant due = Jobs.dueAt(row);
+            Instant due = row.dueAt();
             return due != null && due.isBefore(time);
         }
 
         // Whether an outage has kept the refund retrying since that time. Each retry sets a new due time, so such a
         // refund never looks overdue.
         boolean isInOutageSince(Instant time) {
-            StopReason stop = Waits.stopReason(row);
+            StopReason stop = row.stopReason();
             return stop != null
                     && SendRules.consequence(stop).effect() == SendRules.Effect.RETRY
                     && SendRules.consequence(stop).review() == ReviewReason.FIX_AND_RESEND
                     && stop != StopReason.ASKED_TO_WAIT
-                    && row.getWaitingSince().isBefore(time);
+                    && Objects.requireNonNull(row.waiting().since()).isBefore(time);
         }
 
         boolean hadRecentUnansweredCall() {
-            return Waits.stopReason(row) == StopReason.UNREACHABLE
-                    || claims.stream().anyMatch(QueuedRefund::isUnanswered);
+            return row.stopReason() == StopReason.UNREACHABLE || claims.stream().anyMatch(QueuedRefund::isUnanswered);
         }
 
         private static boolean isUnanswered(RefundAttemptsRecord claim) {
@@ -287,28 +285,28 @@ public record Stalls(
     }
 
     private static List<QueuedRefund> sampleBothEnds(Tx tx, WorkQueue queue) {
-        Map<Long, RefundJobsRecord> rows = new LinkedHashMap<>();
+        Map<Long, Refund> rows = new LinkedHashMap<>();
         for (var order : List.of(REFUND_JOBS.DUE_AT.asc(), REFUND_JOBS.DUE_AT.desc())) {
             tx.select(REFUND_JOBS.fields())
                     .from(REFUND_JOBS.forceIndex("ix_refund_jobs_queue"))
                     .where(queue.rowCondition(), REFUND_JOBS.DUE_AT.isNotNull())
                     .orderBy(order)
                     .limit(ROWS_AT_EACH_END)
-                    .fetchInto(REFUND_JOBS)
-                    .forEach(row -> rows.put(row.getId(), row));
+                    .fetch(Jobs::toRefund)
+                    .forEach(row -> rows.put(row.id(), row));
         }
         Map<Long, List<RefundAttemptsRecord>> tries = tx.selectFrom(REFUND_ATTEMPTS)
                 .where(rows.values().stream()
                         .map(row -> REFUND_ATTEMPTS
                                 .JOB_ID
-                                .eq(row.getId())
+                                .eq(row.id())
                                 .and(REFUND_ATTEMPTS.ATTEMPT.between(
-                                        row.getAttempt() - CLAIMS_READ_PER_REFUND + 1, row.getAttempt())))
+                                        row.attempt() - CLAIMS_READ_PER_REFUND + 1, row.attempt())))
                         .reduce(DSL.falseCondition(), Condition::or))
                 .orderBy(REFUND_ATTEMPTS.ATTEMPT.desc())
                 .fetchGroups(REFUND_ATTEMPTS.JOB_ID, attempt -> attempt);
         return rows.values().stream()
-                .map(row -> new QueuedRefund(row, tries.getOrDefault(row.getId(), List.of())))
+                .map(row -> new QueuedRefund(row, tries.getOrDefault(row.id(), List.of())))
                 .toList();
     }
 }

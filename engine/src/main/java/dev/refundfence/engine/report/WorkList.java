@@ -7,17 +7,17 @@ import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.db.OperatorActions;
 import dev.refundfence.engine.db.OperatorActions.Action;
-import dev.refundfence.engine.db.OperatorActions.ActionTarget;
 import dev.refundfence.engine.db.OperatorActions.Kind;
 import dev.refundfence.engine.db.PageCursor;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.db.VisibleCallers;
-import dev.refundfence.engine.fence.Jobs;
-import dev.refundfence.engine.fence.WaitingRefunds;
 import dev.refundfence.engine.intake.UnpaidItems;
+import dev.refundfence.engine.refund.Jobs;
+import dev.refundfence.engine.refund.Refund;
+import dev.refundfence.engine.refund.UnclaimedRefund;
+import dev.refundfence.engine.refund.WaitingRefunds;
 import dev.refundfence.engine.review.Reviews;
 import dev.refundfence.engine.review.Reviews.OpenReview;
-import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.types.HoldReason;
 import dev.refundfence.engine.types.WaitsFor;
 import dev.refundfence.provider.ReviewReason;
@@ -171,16 +171,16 @@ public record WorkList(Transactions transactions) {
     /** Takes returned and unpaid refunds off the list, and writes the audit log. Ignores ids of other refunds. Returns how many it took off. */
     public int markHandled(List<Long> ids, String operator, String reason) {
         return transactions.write(tx -> {
-            List<RefundJobsRecord> open = tx.selectFrom(REFUND_JOBS)
+            List<Refund> open = tx.selectFrom(REFUND_JOBS)
                     .where(REFUND_JOBS.ID.in(ids), REFUND_JOBS.WAITS_FOR.in(WaitsFor.followUps()))
                     .and(VisibleCallers.condition(REFUND_JOBS.CALLER))
                     .orderBy(REFUND_JOBS.ID)
-                    .fetch();
+                    .fetch(Jobs::toRefund);
             int handled = 0;
-            for (RefundJobsRecord row : open) {
-                if (Jobs.markHandled(tx, row.getId())) {
+            for (Refund row : open) {
+                if (UnclaimedRefund.markHandled(tx, row.id())) {
                     OperatorActions.record(
-                            tx, new Action(operator, Kind.HANDLE_RETURN, ActionTarget.refund(row), null, reason));
+                            tx, new Action(operator, Kind.HANDLE_RETURN, row.actionTarget(), null, reason));
                     handled++;
                 }
             }

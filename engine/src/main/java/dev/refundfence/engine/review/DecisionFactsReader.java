@@ -1,5 +1,4 @@
 package dev.refundfence.engine.review;
-import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
@@ -14,13 +13,14 @@ import dev.refundfence.engine.books.Outflows;
 import dev.refundfence.engine.books.PaymentTables;
 import dev.refundfence.engine.books.rules.CompleteBooks;
 import dev.refundfence.engine.books.rules.Outflow;
+import dev.refundfence.engine.db.Tx;
 import dev.refundfence.engine.db.VisibleCallers;
-import dev.refundfence.engine.fence.CancelRule;
-import dev.refundfence.engine.fence.Holds;
-import dev.refundfence.engine.fence.Jobs;
-import dev.refundfence.engine.fence.RefundHistory;
-import dev.refundfence.engine.fence.RefundsWithoutPayment;
-import dev.refundfence.engine.fence.Waits;
+import dev.refundfence.engine.refund.CancelRule;
+import dev.refundfence.engine.refund.Holds;
+import dev.refundfence.engine.refund.Jobs;
+import dev.refundfence.engine.refund.Refund;
+import dev.refundfence.engine.refund.RefundHistory;
+import dev.refundfence.engine.refund.RefundsWithoutPayment;
 import dev.refundfence.engine.review.rules.DecisionFacts;
 import dev.refundfence.engine.review.rules.LoadedDetails;
 import dev.refundfence.engine.review.rules.MoveRules;
@@ -33,7 +33,6 @@ import dev.refundfence.engine.review.rules.Subject;
 import dev.refundfence.engine.schema.tables.records.DisputeReportsRecord;
 import dev.refundfence.engine.schema.tables.records.OutflowsRecord;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
-import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.types.HoldReason;
 import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.ProposalStatus;
@@ -104,7 +103,7 @@ final class DecisionFactsReader {
             OutflowsRecord refund = id == null
                     ? null
                     : named.get(List.of(
-                            rows.refundRow().getProvider(), rows.refundRow().getProviderAccount(), id));
+                            rows.refundRow().provider(), rows.refundRow().providerAccount(), id));
             displayed.add(new Displayed(
                     subject,
                     rows.payment(),
@@ -139,21 +138,23 @@ final class DecisionFactsReader {
                 case Subject.OfPayment payment -> paymentIds.add(payment.paymentId());
             }
         }
-        List<RefundJobsRecord> refunds = keys.isEmpty() ? List.of() : tx.fetch(REFUND_JOBS, Jobs.hasAnyKey(keys));
-        refunds.forEach(refund -> paymentIds.add(refund.getPaymentId()));
+        List<Refund> refunds = keys.isEmpty()
+                ? List.of()
+                : tx.selectFrom(REFUND_JOBS).where(Jobs.hasAnyKey(keys)).fetch(Jobs::toRefund);
+        refunds.forEach(refund -> paymentIds.add(refund.paymentId()));
         Map<String, PaymentsRecord> payments = PaymentTables.findAll(tx, caller.value(), paymentIds).stream()
                 .collect(Collectors.toMap(PaymentsRecord::getPaymentId, payment -> payment));
         Map<Subject, SubjectRows> found = new HashMap<>();
         payments.forEach(
                 (id, payment) -> found.put(new Subject.OfPayment(caller, id), new SubjectRows(tx, payment, null)));
         found.keySet().retainAll(Set.copyOf(subjects));
-        List<RefundJobsRecord> withPayment = refunds.stream()
-                .filter(refund -> payments.containsKey(refund.getPaymentId()))
+        List<Refund> withPayment = refunds.stream()
+                .filter(refund -> payments.containsKey(refund.paymentId()))
                 .toList();
         for (RefundHistory history : RefundHistory.readAll(tx, withPayment)) {
-            RefundJobsRecord refund = history.row();
-            PaymentsRecord payment = Objects.requireNonNull(payments.get(refund.getPaymentId()));
-            found.put(new Subject.OfRefund(Jobs.key(refund)), new SubjectRows(tx, payment, history));
+            Refund refund = history.row();
+            PaymentsRecord payment = Objects.requireNonNull(payments.get(refund.paymentId()));
+            found.put(new Subject.OfRefund(refund.key()), new SubjectRows(tx, payment, history));
         }
         return found;
     }
@@ -162,7 +163,7 @@ final class DecisionFactsReader {
         RefundHistory job = rows.job();
         List<DisputeReportsRecord> disputeReports = related.disputeReports(payment);
         return new DecisionFacts(
-                toPayment(job == null ? 0 : job.row().getAmountMinor()),
+                toPayment(job == null ? 0 : job.row().amountMinor()),
                 books,
                 toCases(related),
                 toDisputes(disputeReports),
@@ -248,15 +249,15 @@ final class DecisionFactsReader {
     }
 
     private RefundUnderReview toRefund(RefundHistory history, CompleteBooks books, RelatedRows related) {
-        RefundJobsRecord row = history.row();
+        Refund row = history.row();
         return new RefundUnderReview(
-                row.getId(),
-                row.getAttempt(),
-                Jobs.amount(row),
-                CancelRule.canCancel(history, books.unreversedOutflowsOf(books.refund(row.getId()))),
-                row.getReviewReason(),
+                row.id(),
+                row.attempt(),
+                row.amount(),
+                CancelRule.canCancel(history, books.unreversedOutflowsOf(books.refund(row.id()))),
+                row.reviewReason(),
                 history.reviewReasonOfLastRejection(),
-                row.getSentRequest(),
+                row.sentRequest(),
                 toSendHistory(history),
                 history.observations().size(),
                 !history.unread().isEmpty(),
@@ -266,8 +267,8 @@ final class DecisionFactsReader {
                 toApproval(row, related));
     }
 
-    private RefundUnderReview.Approval toApproval(RefundJobsRecord row, RelatedRows related) {
-        boolean isAwaited = Waits.holdReason(row) == HoldReason.APPROVAL;
+    private RefundUnderReview.Approval toApproval(Refund row, RelatedRows related) {
+        boolean isAwaited = row.holdReason() == HoldReason.APPROVAL;
         return new RefundUnderReview.Approval(
                 Holds.approvalDigest(row, payment),
                 Holds.lacksApproval(row, payment, related.approvedDigests(row)::contains),
@@ -278,9 +279,9 @@ final class DecisionFactsReader {
     }
 
     private LoadedDetails.@Nullable ProviderRefund readProviderRefund(@Nullable String id) {
-        RefundJobsRecord refund = rows.refundRow();
+        Refund refund = rows.refundRow();
         return toProviderRefund(
-                id == null ? null : Outflows.findRefund(tx, refund.getProvider(), refund.getProviderAccount(), id));
+                id == null ? null : Outflows.findRefund(tx, refund.provider(), refund.providerAccount(), id));
     }
 
     private static LoadedDetails.@Nullable ProviderRefund toProviderRefund(@Nullable OutflowsRecord row) {
@@ -297,13 +298,13 @@ final class DecisionFactsReader {
         if (outflow == null || outflow.paysRefundId() == null) {
             return null;
         }
-        RefundJobsRecord paid = tx.fetchSingle(REFUND_JOBS, REFUND_JOBS.ID.eq(outflow.paysRefundId()));
+        Refund paid = Jobs.get(tx, outflow.paysRefundId());
         return toSendHistory(RefundHistory.read(tx, paid));
     }
 
     private static SendHistory toSendHistory(RefundHistory history) {
         return new SendHistory(
-                history.row().getState(),
+                history.row().state(),
                 history.facts(),
                 history.now(),
                 history.hasRetryableFailure(),

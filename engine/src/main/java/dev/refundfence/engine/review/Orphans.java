@@ -1,5 +1,4 @@
 package dev.refundfence.engine.review;
-import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.DISMISSED_ORPHANS;
 import static dev.refundfence.engine.schema.Tables.OBSERVATION_MATCHES;
@@ -11,7 +10,8 @@ import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.OperatorActions;
 import dev.refundfence.engine.db.OperatorActions.Action;
 import dev.refundfence.engine.db.OperatorActions.Kind;
-import dev.refundfence.engine.inbox.WebhookInbox;
+import dev.refundfence.engine.db.Tx;
+import dev.refundfence.engine.evidence.WebhookInbox;
 import dev.refundfence.engine.schema.tables.ProviderObservations;
 import dev.refundfence.engine.types.ReportSource;
 import java.time.Instant;
@@ -102,8 +102,7 @@ public final class Orphans {
 
     /** How many of the newest {@link #SCAN_LIMIT} provider reports that are linked to none of our refunds are open orphans. */
     public static int countRecent(Tx tx) {
-        return tx.fetchCount(
-                OBSERVATIONS_VIA_JOB_INDEX, PROVIDER_OBSERVATIONS.ID.gt(idBeforeRecentScan(tx)), IS_OPEN);
+        return tx.fetchCount(OBSERVATIONS_VIA_JOB_INDEX, PROVIDER_OBSERVATIONS.ID.gt(idBeforeRecentScan(tx)), IS_OPEN);
     }
 
     static long idBeforeRecentScan(Tx tx) {

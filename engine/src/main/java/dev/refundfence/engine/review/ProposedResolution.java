@@ -1,7 +1,5 @@
 package dev.refundfence.engine.review;
-import dev.refundfence.engine.db.Tx;
 
-import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 import static dev.refundfence.engine.schema.Tables.REVIEW_RESOLUTIONS;
 
 import dev.refundfence.core.Caller;
@@ -10,8 +8,9 @@ import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.OperatorActions;
 import dev.refundfence.engine.db.OperatorActions.Action;
 import dev.refundfence.engine.db.OperatorActions.ActionTarget;
-import dev.refundfence.engine.fence.Jobs;
-import dev.refundfence.engine.fence.RefundHistory;
+import dev.refundfence.engine.db.Tx;
+import dev.refundfence.engine.refund.Jobs;
+import dev.refundfence.engine.refund.RefundHistory;
 import dev.refundfence.engine.review.rules.DecisionFacts;
 import dev.refundfence.engine.review.rules.Proposal;
 import dev.refundfence.engine.review.rules.Proposal.Details;
@@ -36,8 +35,8 @@ record ProposedResolution(ReviewResolutionsRecord row) {
         Details details = proposal.details();
         row.setCaller(rows.payment().getCaller());
         row.setPaymentId(rows.payment().getPaymentId());
-        row.setJobId(job == null ? null : job.row().getId());
-        row.setAttempt(job == null ? null : job.row().getAttempt());
+        row.setJobId(job == null ? null : job.row().id());
+        row.setAttempt(job == null ? null : job.row().attempt());
         row.setRequestHash(requestHash);
         row.setVersion(proposal.seenVersion());
         row.setStatus(ProposalStatus.WAITING);
@@ -77,7 +76,7 @@ record ProposedResolution(ReviewResolutionsRecord row) {
     Subject subject(Tx tx) {
         return row.getJobId() == null
                 ? new Subject.OfPayment(new Caller(row.getCaller()), row.getPaymentId())
-                : new Subject.OfRefund(Jobs.key(tx.fetchSingle(REFUND_JOBS, REFUND_JOBS.ID.eq(row.getJobId()))));
+                : new Subject.OfRefund(Jobs.get(tx, row.getJobId()).key());
     }
 
     /** The row's present values, for the rules. */
@@ -98,7 +97,7 @@ record ProposedResolution(ReviewResolutionsRecord row) {
     /** The operator who proposed the decision or asked for the refund; null if a caller asked for it. */
     @Nullable
     String author(SubjectRows rows) {
-        return resolution() == Resolution.SEND ? rows.refundRow().getRequestedBy() : row.getProposedBy();
+        return resolution() == Resolution.SEND ? rows.refundRow().requestedBy() : row.getProposedBy();
     }
 
     void closeWithStatus(ProposalStatus status) {
@@ -139,10 +138,9 @@ record ProposedResolution(ReviewResolutionsRecord row) {
         Money amount = facts.amountAtStake(details());
         ActionTarget about = job == null
                 ? new ActionTarget(row.getCaller(), null, row.getPaymentId(), amount)
-                : ActionTarget.refund(Jobs.key(job.row()), amount);
+                : ActionTarget.refund(job.row().key(), amount);
         OperatorActions.record(
-                rows.tx(),
-                new Action(operator, kind, about, row.getResolution().word(), reason, row.getEvidence()));
+                rows.tx(), new Action(operator, kind, about, row.getResolution().word(), reason, row.getEvidence()));
     }
 
     /** {@code approver} is null if no approval was needed. */

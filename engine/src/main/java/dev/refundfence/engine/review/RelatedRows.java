@@ -1,5 +1,4 @@
 package dev.refundfence.engine.review;
-import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.CASES;
 import static dev.refundfence.engine.schema.Tables.OPERATION_KEYS;
@@ -12,11 +11,12 @@ import static dev.refundfence.engine.schema.Tables.SETTLEMENT_LINES;
 import dev.refundfence.engine.books.DisputeReports;
 import dev.refundfence.engine.books.Payment;
 import dev.refundfence.engine.books.PaymentTables;
+import dev.refundfence.engine.db.Tx;
+import dev.refundfence.engine.refund.Refund;
 import dev.refundfence.engine.review.rules.StoredProposal;
 import dev.refundfence.engine.schema.tables.records.CasesRecord;
 import dev.refundfence.engine.schema.tables.records.DisputeReportsRecord;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
-import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.schema.tables.records.ReviewResolutionsRecord;
 import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.ProposalStatus;
@@ -54,11 +54,11 @@ final class RelatedRows {
         String caller = subjects.getFirst().payment().getCaller();
         List<String> paymentIds = paymentIds(subjects.stream());
         List<String> paymentsAsSubjects = paymentIds(subjects.stream().filter(subject -> subject.job() == null));
-        List<RefundJobsRecord> refunds = subjects.stream()
+        List<Refund> refunds = subjects.stream()
                 .filter(subject -> subject.job() != null)
                 .map(SubjectRows::refundRow)
                 .toList();
-        List<Long> refundIds = refunds.stream().map(RefundJobsRecord::getId).toList();
+        List<Long> refundIds = refunds.stream().map(Refund::id).toList();
 
         List<CasesRecord> cases = tx.fetch(
                         CASES.forceIndex("uk_cases_once"), CASES.CALLER.eq(caller), CASES.PAYMENT_ID.in(paymentIds))
@@ -71,7 +71,7 @@ final class RelatedRows {
                 .where(REVIEW_RESOLUTIONS.CALLER.eq(caller), REVIEW_RESOLUTIONS.PAYMENT_ID.in(paymentIds))
                 .and(REVIEW_RESOLUTIONS.JOB_ID.in(refundIds).or(REVIEW_RESOLUTIONS.JOB_ID.isNull()))
                 .fetchGroups(REVIEW_RESOLUTIONS.PAYMENT_ID, row -> row);
-        approvedDigests = refunds.stream().noneMatch(RefundJobsRecord::getApprovalRequired)
+        approvedDigests = refunds.stream().noneMatch(Refund::isApprovalRequired)
                 ? Map.of()
                 : tx.select(REVIEW_RESOLUTIONS.JOB_ID, REVIEW_RESOLUTIONS.REQUEST_HASH)
                         .from(REVIEW_RESOLUTIONS)
@@ -102,10 +102,10 @@ final class RelatedRows {
                         .fetchMap(REFUND_JOBS.ID, REFUND_JOBS.OPERATION_KEY);
     }
 
-    private static Set<String> readWaivedKeys(Tx tx, String caller, List<RefundJobsRecord> refunds) {
+    private static Set<String> readWaivedKeys(Tx tx, String caller, List<Refund> refunds) {
         List<String> keys = refunds.stream()
-                .filter(RefundJobsRecord::getEndedUnpaid)
-                .map(RefundJobsRecord::getOperationKey)
+                .filter(Refund::hasEndedUnpaid)
+                .map(Refund::operationKey)
                 .toList();
         return keys.isEmpty()
                 ? Set.of()
@@ -156,7 +156,7 @@ final class RelatedRows {
     /** The newest of the proposals about the refund or payment that pass the filter; null if there is none. */
     @Nullable
     StoredProposal newestProposal(SubjectRows subject, Predicate<ReviewResolutionsRecord> filter) {
-        Long refundId = subject.job() == null ? null : subject.refundRow().getId();
+        Long refundId = subject.job() == null ? null : subject.refundRow().id();
         return resolutionsByPayment.getOrDefault(subject.payment().getPaymentId(), List.of()).stream()
                 .filter(row -> Objects.equals(row.getJobId(), refundId) && filter.test(row))
                 .max(Comparator.comparing(ReviewResolutionsRecord::getId))
@@ -165,22 +165,22 @@ final class RelatedRows {
     }
 
     /** The {@code seen_minor} of the refund's latest applied decision of this kind; 0 if there is none. */
-    long seenMinorOfLatest(RefundJobsRecord refund, Resolution resolution) {
-        return resolutionsByPayment.getOrDefault(refund.getPaymentId(), List.of()).stream()
-                .filter(row -> refund.getId().equals(row.getJobId()))
+    long seenMinorOfLatest(Refund refund, Resolution resolution) {
+        return resolutionsByPayment.getOrDefault(refund.paymentId(), List.of()).stream()
+                .filter(row -> Objects.equals(row.getJobId(), refund.id()))
                 .filter(row -> row.getResolution() == resolution && row.getStatus() == ProposalStatus.APPLIED)
                 .max(Comparator.comparing(ReviewResolutionsRecord::getId))
                 .map(ReviewResolutionsRecord::getSeenMinor)
                 .orElse(0L);
     }
 
-    boolean isWaived(RefundJobsRecord refund) {
-        return waivedKeys.contains(refund.getOperationKey());
+    boolean isWaived(Refund refund) {
+        return waivedKeys.contains(refund.operationKey());
     }
 
     /** The digests of the refund details that operators have approved for sending. */
-    List<String> approvedDigests(RefundJobsRecord refund) {
-        return approvedDigests.getOrDefault(refund.getId(), List.of());
+    List<String> approvedDigests(Refund refund) {
+        return approvedDigests.getOrDefault(refund.id(), List.of());
     }
 
     /** Only for a payment that is itself a subject, like {@link #disputeLines}. */

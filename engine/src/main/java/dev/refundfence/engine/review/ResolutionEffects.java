@@ -1,5 +1,4 @@
 package dev.refundfence.engine.review;
-import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.CASES;
 
@@ -16,16 +15,16 @@ import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.OutflowStatus;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.OperatorActions;
-import dev.refundfence.engine.fence.EvidenceApplier;
-import dev.refundfence.engine.fence.Jobs;
-import dev.refundfence.engine.fence.LockedRefund;
-import dev.refundfence.engine.fence.RefundHistory;
-import dev.refundfence.engine.fence.UnclaimedRefund;
+import dev.refundfence.engine.db.Tx;
+import dev.refundfence.engine.evidence.EvidenceApplier;
+import dev.refundfence.engine.refund.LockedRefund;
+import dev.refundfence.engine.refund.Refund;
+import dev.refundfence.engine.refund.RefundHistory;
+import dev.refundfence.engine.refund.UnclaimedRefund;
 import dev.refundfence.engine.review.rules.DecisionFacts;
 import dev.refundfence.engine.review.rules.ResolutionResult;
 import dev.refundfence.engine.review.rules.ResolutionResult.Applied;
 import dev.refundfence.engine.review.rules.ResolutionRules;
-import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.schema.tables.records.ReviewResolutionsRecord;
 import dev.refundfence.engine.types.CaseReason;
 import dev.refundfence.engine.types.OutflowKind;
@@ -135,8 +134,7 @@ record ResolutionEffects(
                 state == OutflowState.CONFIRMED && outflow.outflow().kind() == OutflowKind.REFUND
                         ? before.afterOperatorsConfirmRefund(rules.contract(), outflow.now())
                         : before.afterOperatorDecision(state));
-        EvidenceApplier.saveOutflow(
-                tx(), locked, outflow, proposed.resolution().word());
+        EvidenceApplier.saveOutflow(tx(), locked, outflow, proposed.resolution().word());
     }
 
     private void applyToRefund(LockedRefund refund, String actor) {
@@ -192,11 +190,11 @@ record ResolutionEffects(
 
     private void recordAsPaidByProvider(UnclaimedRefund decided) {
         LockedRefund refund = decided.refund();
-        RefundJobsRecord row = refund.row();
+        Refund row = refund.row();
         String id = Objects.requireNonNull(proposed.details().providerRefundId());
-        Money moved = proposed.details().movedOrRequested(Jobs.amount(row));
+        Money moved = proposed.details().movedOrRequested(row.amount());
         LockedOutflow outflow = LockedOutflow.lockOrAdd(tx(), operatorOrigin(), OutflowKind.REFUND, id);
-        outflow.recordAsPayoutOf(row, refund.state() == RefundState.SUCCEEDED ? row.getClosedAt() : refund.now());
+        outflow.recordAsPayoutOf(row, refund.state() == RefundState.SUCCEEDED ? row.closedAt() : refund.now());
         // If the provider has confirmed an amount meanwhile, keep it. Operators are then asked about any difference.
         if (outflow.outflow().status().proven() == null) {
             outflow.setAmount(moved);
@@ -230,7 +228,7 @@ record ResolutionEffects(
                 job == null
                         ? new Money(
                                 proposed.row().getMovedMinor(), rows.payment().getCurrency())
-                        : Jobs.amount(job.row()));
+                        : job.row().amount());
         return transfer;
     }
 

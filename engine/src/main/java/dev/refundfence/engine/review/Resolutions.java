@@ -1,6 +1,4 @@
 package dev.refundfence.engine.review;
-import dev.refundfence.engine.db.Tx;
-import dev.refundfence.engine.types.ProviderDirectory;
 
 import static dev.refundfence.engine.schema.Tables.REVIEW_RESOLUTIONS;
 
@@ -14,11 +12,12 @@ import dev.refundfence.engine.db.OperatorActions.Kind;
 import dev.refundfence.engine.db.RecoveryMode;
 import dev.refundfence.engine.db.RecoveryModeException;
 import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.db.Tx;
 import dev.refundfence.engine.db.VisibleCallers;
-import dev.refundfence.engine.fence.Holds;
-import dev.refundfence.engine.fence.LockedRefund;
 import dev.refundfence.engine.intake.DailyLimits;
 import dev.refundfence.engine.intake.rules.SingleOperatorAllowance;
+import dev.refundfence.engine.refund.Holds;
+import dev.refundfence.engine.refund.LockedRefund;
 import dev.refundfence.engine.review.rules.ConfirmSucceededRules;
 import dev.refundfence.engine.review.rules.DecisionFacts;
 import dev.refundfence.engine.review.rules.DecisionStep;
@@ -38,6 +37,7 @@ import dev.refundfence.engine.review.rules.Subject;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import dev.refundfence.engine.schema.tables.records.ReviewResolutionsRecord;
 import dev.refundfence.engine.types.ProposalStatus;
+import dev.refundfence.engine.types.ProviderDirectory;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
@@ -494,8 +494,7 @@ public final class Resolutions {
         }
     }
 
-    private static @Nullable LockedSubject lock(
-            Tx tx, Subject subject, PaymentReadRules.@Nullable CompletedRead read) {
+    private static @Nullable LockedSubject lock(Tx tx, Subject subject, PaymentReadRules.@Nullable CompletedRead read) {
         if (subject instanceof Subject.OfPayment(Caller caller, String paymentId)) {
             LockedPayment payment = LockedPayment.lock(tx, caller.value(), paymentId);
             return payment == null ? null : LockedSubject.load(null, new SubjectRows(tx, payment.row(), null), read);

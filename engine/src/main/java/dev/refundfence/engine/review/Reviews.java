@@ -1,5 +1,4 @@
 package dev.refundfence.engine.review;
-import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.db.Filters.equalIfGiven;
 import static dev.refundfence.engine.schema.Tables.CASES;
@@ -14,11 +13,12 @@ import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.PageCursor;
 import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.db.Tx;
 import dev.refundfence.engine.db.VisibleCallers;
-import dev.refundfence.engine.fence.WaitingRefunds;
+import dev.refundfence.engine.refund.Refund;
+import dev.refundfence.engine.refund.WaitingRefunds;
 import dev.refundfence.engine.review.Orphans.Orphan;
 import dev.refundfence.engine.review.rules.Subject;
-import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.types.CaseReason;
 import dev.refundfence.engine.types.HoldReason;
 import dev.refundfence.engine.types.ProposalStatus;
@@ -155,18 +155,18 @@ public final class Reviews {
     }
 
     /** As {@link #oldestOpenReviews}, for one refund. Rows for its proposal or its cases precede the row for the refund's own wait. */
-    public static Table<?> openReviewsOf(RefundJobsRecord refund, Set<WaitsFor> otherWaits) {
+    public static Table<?> openReviewsOf(Refund refund, Set<WaitsFor> otherWaits) {
         return openReviewsTable(
-                WaitingRefunds.selectIds(REFUND_JOBS.ID.eq(refund.getId())),
+                WaitingRefunds.selectIds(REFUND_JOBS.ID.eq(refund.id())),
                 otherWaits,
                 "uk_cases_once",
                 DSL.and(
-                        CASES.CALLER.eq(refund.getCaller()),
-                        CASES.PAYMENT_ID.eq(refund.getPaymentId()),
-                        CASES.JOB_ID.eq(refund.getId())),
+                        CASES.CALLER.eq(refund.caller()),
+                        CASES.PAYMENT_ID.eq(refund.paymentId()),
+                        CASES.JOB_ID.eq(refund.id())),
                 DSL.select(REVIEW_RESOLUTIONS.ID)
                         .from(REVIEW_RESOLUTIONS)
-                        .where(REVIEW_RESOLUTIONS.JOB_ID.eq(refund.getId())));
+                        .where(REVIEW_RESOLUTIONS.JOB_ID.eq(refund.id())));
     }
 
     /** As {@link #oldestOpenReviews}, for those of these refunds that are in manual review. */

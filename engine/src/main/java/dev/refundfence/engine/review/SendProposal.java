@@ -1,14 +1,13 @@
 package dev.refundfence.engine.review;
 
-import dev.refundfence.engine.fence.CancelRule;
-import dev.refundfence.engine.fence.Holds;
-import dev.refundfence.engine.fence.Jobs;
-import dev.refundfence.engine.fence.LockedRefund;
-import dev.refundfence.engine.fence.UnclaimedRefund;
 import dev.refundfence.engine.intake.DailyLimits;
+import dev.refundfence.engine.refund.CancelRule;
+import dev.refundfence.engine.refund.Holds;
+import dev.refundfence.engine.refund.LockedRefund;
+import dev.refundfence.engine.refund.Refund;
+import dev.refundfence.engine.refund.UnclaimedRefund;
 import dev.refundfence.engine.review.rules.ResolutionResult.Obstacle;
 import dev.refundfence.engine.review.rules.ResolutionResult.Rejected;
-import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import org.jspecify.annotations.Nullable;
 
 /** Approves or rejects a refund that is not sent to its provider until an operator approves it ({@code Resolution.SEND}). */
@@ -19,21 +18,21 @@ final class SendProposal {
     /** Records the approval and lets the refund be sent. Returns null, or else a rejection, after which the transaction must roll back. */
     static @Nullable Rejected approve(
             LockedRefund refund, ProposedResolution proposed, String approver, DailyLimits limits) {
-        RefundJobsRecord row = refund.row();
+        Refund row = refund.row();
 
         proposed.markApplied(approver, refund.now());
         Holds.setOrLift(refund);
         // A caller's request was added to its daily total when we accepted it. An operator's is added only now.
-        if (row.getRequestedBy() == null) {
+        if (row.requestedBy() == null) {
             return null;
         }
 
-        return limits.tryAddToDailyTotal(refund.tx, Jobs.request(row), refund.now()) == null
+        return limits.tryAddToDailyTotal(refund.tx, row.request(), refund.now()) == null
                 ? null
                 : new Rejected(
                         Obstacle.DAILY_LIMIT_EXCEEDED,
-                        "this refund would put " + row.getCaller() + " over its daily limit (refunds.callers."
-                                + row.getCaller()
+                        "this refund would put " + row.caller() + " over its daily limit (refunds.callers."
+                                + row.caller()
                                 + ".limits); approve it after 00:00 UTC, or raise the limit");
     }
 

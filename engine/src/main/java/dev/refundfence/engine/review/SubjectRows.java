@@ -1,12 +1,12 @@
 package dev.refundfence.engine.review;
-import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.REVIEW_RESOLUTIONS;
 
 import dev.refundfence.engine.books.LockedPayment;
-import dev.refundfence.engine.fence.RefundHistory;
+import dev.refundfence.engine.db.Tx;
+import dev.refundfence.engine.refund.Refund;
+import dev.refundfence.engine.refund.RefundHistory;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
-import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import java.util.Objects;
 import org.jooq.Condition;
 import org.jspecify.annotations.Nullable;
@@ -16,11 +16,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param job the refund; null for a decision about the payment
  */
-record SubjectRows(
-        Tx tx, PaymentsRecord payment, @Nullable RefundHistory job) {
+record SubjectRows(Tx tx, PaymentsRecord payment, @Nullable RefundHistory job) {
 
     /** Throws if the decision is about the payment. */
-    RefundJobsRecord refundRow() {
+    Refund refundRow() {
         return Objects.requireNonNull(job).row();
     }
 
@@ -37,6 +36,6 @@ record SubjectRows(
                 .and(
                         job == null
                                 ? REVIEW_RESOLUTIONS.JOB_ID.isNull()
-                                : REVIEW_RESOLUTIONS.JOB_ID.eq(job.row().getId()));
+                                : REVIEW_RESOLUTIONS.JOB_ID.eq(job.row().id()));
     }
 }

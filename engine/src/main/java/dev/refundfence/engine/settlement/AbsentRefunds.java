@@ -1,5 +1,4 @@
 package dev.refundfence.engine.settlement;
-import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
 import static dev.refundfence.engine.schema.Tables.PAYMENTS;
@@ -9,6 +8,7 @@ import static dev.refundfence.engine.schema.Tables.SETTLEMENT_LINES;
 
 import dev.refundfence.engine.books.Outflows;
 import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.db.Tx;
 import dev.refundfence.engine.settlement.SettlementFile.Content;
 import dev.refundfence.engine.settlement.Statement.InBooks;
 import dev.refundfence.engine.types.OutflowKind;

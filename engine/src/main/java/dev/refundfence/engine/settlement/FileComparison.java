@@ -1,5 +1,4 @@
 package dev.refundfence.engine.settlement;
-import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.SETTLEMENT_FILES;
 import static dev.refundfence.engine.schema.Tables.SETTLEMENT_LINES;
@@ -8,6 +7,7 @@ import dev.refundfence.core.Money;
 import dev.refundfence.engine.books.Outflows;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.db.Tx;
 import dev.refundfence.engine.schema.tables.records.OutflowsRecord;
 import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.provider.SettlementLine;

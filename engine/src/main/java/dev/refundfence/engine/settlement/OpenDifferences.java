@@ -1,10 +1,10 @@
 package dev.refundfence.engine.settlement;
-import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.SETTLEMENT_FILES;
 
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.db.Tx;
 import dev.refundfence.engine.schema.tables.records.SettlementFilesRecord;
 import java.time.Duration;
 import java.time.Instant;

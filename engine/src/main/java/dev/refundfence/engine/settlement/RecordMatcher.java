@@ -1,5 +1,4 @@
 package dev.refundfence.engine.settlement;
-import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
 import static dev.refundfence.engine.schema.Tables.PAYMENTS;
@@ -8,6 +7,7 @@ import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.books.Outflows;
 import dev.refundfence.engine.books.rules.Outflow;
+import dev.refundfence.engine.db.Tx;
 import dev.refundfence.engine.schema.tables.records.OutflowsRecord;
 import dev.refundfence.engine.settlement.Statement.InBooks;
 import dev.refundfence.engine.types.OutflowKind;

@@ -1,5 +1,4 @@
 package dev.refundfence.engine.settlement;
-import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.SETTLEMENT_FILES;
 import static dev.refundfence.engine.schema.Tables.SETTLEMENT_LINES;
@@ -7,8 +6,9 @@ import static dev.refundfence.engine.schema.Tables.SETTLEMENT_LINES;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.OperatorActions;
 import dev.refundfence.engine.db.Transactions;
-import dev.refundfence.engine.inbox.DisputeInbox;
-import dev.refundfence.engine.inbox.EvidenceInbox;
+import dev.refundfence.engine.db.Tx;
+import dev.refundfence.engine.evidence.DisputeInbox;
+import dev.refundfence.engine.evidence.EvidenceInbox;
 import dev.refundfence.engine.schema.tables.records.SettlementFilesRecord;
 import dev.refundfence.engine.settlement.SettlementFile.Content;
 import dev.refundfence.provider.SettlementLine;

@@ -1,5 +1,4 @@
 package dev.refundfence.engine.settlement;
-import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.PROVIDER_OBSERVATIONS;
 import static dev.refundfence.engine.schema.Tables.SETTLEMENT_EXPLANATIONS;
@@ -9,6 +8,7 @@ import dev.refundfence.core.Sha256;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.OperatorActions;
 import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.db.Tx;
 import dev.refundfence.engine.review.Orphans;
 import dev.refundfence.engine.settlement.AbsentRefunds.Absent;
 import dev.refundfence.engine.settlement.SettlementFile.Content;
@@ -134,8 +134,7 @@ public final class Statements {
         Content account = file.content();
         return transactions.write(tx -> {
             Instant dueBefore = DatabaseClock.read(tx).minus(delay);
-            FileComparison.Chunk inFile =
-                    new FileComparison(transactions, file).compare(tx, List.of(providerRefundId));
+            FileComparison.Chunk inFile = new FileComparison(transactions, file).compare(tx, List.of(providerRefundId));
             Optional<Difference> seen = Stream.of(
                             inFile.refunds().stream().flatMap(Statements::toDifference),
                             inFile.disputes().stream().flatMap(Statements::toDifference),

@@ -1,4 +1,5 @@
 package dev.refundfence.engine.types;
+
 import java.util.Map;
 
 /**

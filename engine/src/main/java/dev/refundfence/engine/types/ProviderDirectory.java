@@ -1,6 +1,7 @@
 package dev.refundfence.engine.types;
-import java.util.Set;
+
 import dev.refundfence.provider.ProviderContract;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** What this process knows about its providers, by name. It cannot call them, so it is safe to use in a transaction. */

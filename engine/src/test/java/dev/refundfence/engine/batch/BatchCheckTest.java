@@ -26,11 +26,9 @@ import dev.refundfence.engine.Reports;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.batch.Batches.Actor;
 import dev.refundfence.engine.books.Payment;
-import dev.refundfence.engine.calls.Providers;
-import dev.refundfence.engine.inbox.EvidenceInbox;
-import dev.refundfence.engine.report.WorkList;
 import dev.refundfence.engine.scenarios.DashboardProvider;
 import dev.refundfence.engine.types.LineVerdict;
+import dev.refundfence.engine.worker.Providers;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderOutcome;
@@ -391,8 +389,7 @@ class BatchCheckTest {
         shop.runAndSend();
 
         assertThat(shop.outcomes(id)).containsOnly(entry(NEEDS_PERSON, 1));
-        assertThat(shop.store.engine.workList.find(key("a")).reason())
-                .isEqualTo("held_approval");
+        assertThat(shop.store.engine.workList.find(key("a")).reason()).isEqualTo("held_approval");
     }
 
     @ParameterizedTest
@@ -424,8 +421,7 @@ class BatchCheckTest {
 
         shop.runAndSend();
 
-        assertThat(shop.store.engine.workList.find(key("line")).reason())
-                .isEqualTo("held_disputed");
+        assertThat(shop.store.engine.workList.find(key("line")).reason()).isEqualTo("held_disputed");
     }
 
     @Test
@@ -444,10 +440,9 @@ class BatchCheckTest {
     private void refundInDashboard(String providerPaymentId, long... amounts) {
         var dashboard = new DashboardProvider(providerPaymentId);
         for (long minor : amounts) {
-            shop.store.engine.evidenceInbox
-                    .store(
-                            Reports.webhooks(LEDGER, ACCOUNT, true),
-                            dashboard.event(dashboard.make(null, minor), DashboardProvider.Form.FULL));
+            shop.store.engine.evidenceInbox.store(
+                    Reports.webhooks(LEDGER, ACCOUNT, true),
+                    dashboard.event(dashboard.make(null, minor), DashboardProvider.Form.FULL));
         }
     }
 

@@ -1,9 +1,4 @@
 package dev.refundfence.engine.batch;
-import dev.refundfence.engine.types.Policy;
-import dev.refundfence.engine.Engine;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.Proxy;
 
 import static dev.refundfence.engine.StoreFixture.ACCOUNT;
 import static dev.refundfence.engine.StoreFixture.LEDGER;
@@ -15,30 +10,29 @@ import dev.refundfence.core.NextAction;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.core.Sha256;
+import dev.refundfence.engine.Engine;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.batch.Batches.Actor;
 import dev.refundfence.engine.batch.LineResult.Outcome;
-import dev.refundfence.engine.calls.ProviderCall;
-import dev.refundfence.engine.calls.Providers;
-import dev.refundfence.engine.calls.ScriptedGateway;
 import dev.refundfence.engine.dispatch.Admissions;
-import dev.refundfence.engine.dispatch.PermitBalances;
 import dev.refundfence.engine.dispatch.ProviderControls;
 import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.AuditInfo;
 import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.Change;
-import dev.refundfence.engine.fence.ClosingSteps;
-import dev.refundfence.engine.fence.FencedCalls;
-import dev.refundfence.engine.inbox.EvidenceInbox;
-import dev.refundfence.engine.intake.DailyLimits;
-import dev.refundfence.engine.intake.PaymentPreviews;
-import dev.refundfence.engine.intake.Registrations;
 import dev.refundfence.engine.scenarios.DashboardProvider;
 import dev.refundfence.engine.types.BatchState;
+import dev.refundfence.engine.types.Policy;
+import dev.refundfence.engine.worker.ClosingSteps;
+import dev.refundfence.engine.worker.ProviderCall;
+import dev.refundfence.engine.worker.Providers;
+import dev.refundfence.engine.worker.ScriptedGateway;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.refund.ClaimResult;
 import dev.refundfence.refund.ValidPaymentRequest;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -98,26 +92,31 @@ public final class BatchFixture implements AutoCloseable {
     /** Later sends go to this provider, under this contract. */
     void sendTo(ProviderGateway gateway, ProviderContract contract) {
         Engine worker = store.engine(withContract(gateway, contract));
-writes = new ClosingSteps(worker.fencedWrites);
-call = worker.providerCall;
-}
+        writes = new ClosingSteps(worker.fencedWrites);
+        call = worker.providerCall;
+    }
 
-private static ProviderGateway withContract(ProviderGateway gateway, ProviderContract contract) {
-InvocationHandler handler = (proxy, method, arguments) -> {
-try {
-return method.getName().equals("contract") ? contract : method.invoke(gateway, arguments);
-} catch (InvocationTargetException thrown) {
-throw thrown.getCause();
-}
-};
-return (ProviderGateway) Proxy.newProxyInstance(ProviderGateway.class.getClassLoader(), new Class<?>[] {ProviderGateway.class}, handler);
-}
+    private static ProviderGateway withContract(ProviderGateway gateway, ProviderContract contract) {
+        InvocationHandler handler = (proxy, method, arguments) -> {
+            try {
+                return method.getName().equals("contract") ? contract : method.invoke(gateway, arguments);
+            } catch (InvocationTargetException thrown) {
+                throw thrown.getCause();
+            }
+        };
+        return (ProviderGateway) Proxy.newProxyInstance(
+                ProviderGateway.class.getClassLoader(), new Class<?>[] {ProviderGateway.class}, handler);
+    }
 
-/** An instance with the current values of this fixture's settings. */
-Engine engine() {
-Policy policy = StoreFixture.POLICY.withDailyLimits(Map.of(SHOP.value(), dailyLimits)).withApprovalAbove(approvalAbove);
-return store.engine(providers, settings -> settings.policy(policy).batchReads(requests).batchLease(lease));
-}
+    /** An instance with the current values of this fixture's settings. */
+    Engine engine() {
+        Policy policy = StoreFixture.POLICY
+                .withDailyLimits(Map.of(SHOP.value(), dailyLimits))
+                .withApprovalAbove(approvalAbove);
+        return store.engine(
+                providers,
+                settings -> settings.policy(policy).batchReads(requests).batchLease(lease));
+    }
 
     /** A new runner, as after a restart. */
     BatchRunner runner() {
@@ -152,7 +151,8 @@ return store.engine(providers, settings -> settings.policy(policy).batchReads(re
                         i + 2L, List.of(requests.get(i).key().value()), requests.get(i)))
                 .iterator();
         var file = new BatchUploads.FileInfo(SHOP, by.operator(), "festival.csv", List.of("operation_key"), ",");
-        return store.engine.batchUploads
+        return store.engine
+                .batchUploads
                 .upload(file, lines, Sha256.hex(requests.toString()))
                 .batch()
                 .id();

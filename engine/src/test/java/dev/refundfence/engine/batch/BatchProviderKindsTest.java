@@ -16,8 +16,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.AuditInfo;
-import dev.refundfence.engine.fence.LowBalances;
-import dev.refundfence.engine.intake.Registrations;
 import dev.refundfence.engine.scenarios.DashboardProvider;
 import dev.refundfence.provider.ProviderContract.LookupPromise;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
@@ -88,7 +86,8 @@ class BatchProviderKindsTest {
         shop.sendTo(dashboard);
         BatchLine.Request all = carrying("all", "order-1", ACCOUNT, null);
         long id = shop.approved(List.of(all));
-        shop.engine().registrations
+        shop.engine()
+                .registrations
                 .register(new ValidPaymentRequest(
                         SHOP, "order-1", all.payment().providerRef(), new Money(25_000, "EUR")));
 

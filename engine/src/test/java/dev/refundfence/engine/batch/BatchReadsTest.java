@@ -14,19 +14,15 @@ import static org.assertj.core.api.Assertions.tuple;
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.Reports;
 import dev.refundfence.engine.books.Payment;
-import dev.refundfence.engine.calls.OutflowCalls;
-import dev.refundfence.engine.calls.Providers;
-import dev.refundfence.engine.calls.WithoutTemporal;
 import dev.refundfence.engine.db.DatabaseClock;
-import dev.refundfence.engine.dispatch.ProviderControls;
 import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.AuditInfo;
 import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.Change;
-import dev.refundfence.engine.inbox.EvidenceInbox;
-import dev.refundfence.engine.inbox.OutflowLookups;
 import dev.refundfence.engine.scenarios.DashboardProvider;
 import dev.refundfence.engine.schema.Tables;
 import dev.refundfence.engine.types.BatchState;
 import dev.refundfence.engine.types.LineVerdict;
+import dev.refundfence.engine.worker.Providers;
+import dev.refundfence.engine.worker.WithoutTemporal;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
@@ -35,7 +31,6 @@ import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderOutcome.NotSent;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.refund.RefundState;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -137,8 +132,8 @@ class BatchReadsTest {
     @ValueSource(ints = {1, 3})
     void every_request_to_provider_counts_toward_rate_limit(int count) {
         requestsPerFind = count;
-        shop.store.engine.providerControls
-                .change(LEDGER, new Change(null, 1.0, null), new AuditInfo("ann", "one request a second"));
+        shop.store.engine.providerControls.change(
+                LEDGER, new Change(null, 1.0, null), new AuditInfo("ann", "one request a second"));
         askProvider();
         refunded.put("debit-1", 500L);
         Instant before = shop.store.transactions.read(DatabaseClock::read);
@@ -242,9 +237,8 @@ class BatchReadsTest {
         var inbox = shop.store.engine.evidenceInbox;
         inbox.store(Reports.webhooks(LEDGER, ACCOUNT, false), provider.event(refund, DashboardProvider.Form.FULL));
         shop.store.asOwner("UPDATE outflows SET next_lookup_at = UTC_TIMESTAMP(6) WHERE next_lookup_at IS NOT NULL");
-        
-        WithoutTemporal.lookupDue(
-                shop.engine().outflowCalls, shop.store.transactions, LEDGER, ACCOUNT);
+
+        WithoutTemporal.lookupDue(shop.engine().outflowCalls, shop.store.transactions, LEDGER, ACCOUNT);
     }
 
     @Test

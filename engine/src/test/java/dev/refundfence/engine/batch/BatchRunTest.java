@@ -1,5 +1,4 @@
 package dev.refundfence.engine.batch;
-import dev.refundfence.engine.StoreFixture;
 
 import static dev.refundfence.engine.StoreFixture.LEDGER;
 import static dev.refundfence.engine.StoreFixture.SHOP;
@@ -17,17 +16,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
-import dev.refundfence.engine.calls.ScriptedGateway;
+import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.db.PausePoint;
 import dev.refundfence.engine.db.Paused;
 import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.AuditInfo;
 import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.Change;
-import dev.refundfence.engine.fence.LowBalances;
-import dev.refundfence.engine.fence.rules.SendRules;
-import dev.refundfence.engine.intake.DailyLimits;
+import dev.refundfence.engine.refund.rules.SendRules;
 import dev.refundfence.engine.types.BatchPauseReason;
 import dev.refundfence.engine.types.BatchState;
 import dev.refundfence.engine.types.LineVerdict;
+import dev.refundfence.engine.worker.ScriptedGateway;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.Response;
@@ -365,7 +363,9 @@ class BatchRunTest {
 
     @Test
     void preview_compares_batch_with_remaining_daily_limit() {
-        var reports = shop.store.engine(StoreFixture.POLICY.withDailyLimits(Map.of("shop", Map.of("EUR", 6_000L, "TWD", 1L)))).batchReports;
+        var reports = shop.store.engine(
+                        StoreFixture.POLICY.withDailyLimits(Map.of("shop", Map.of("EUR", 6_000L, "TWD", 1L))))
+                .batchReports;
         long id = shop.checked(ANN, tickets(3));
         assertThat(reports.preview(id).dailyLimitLeft()).containsOnly(entry("EUR", 900L));
         assertThat(shop.reports.preview(id).dailyLimitLeft())

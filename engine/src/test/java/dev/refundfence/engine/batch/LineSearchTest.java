@@ -48,7 +48,8 @@ class LineSearchTest {
     private final Withdrawals withdrawals = fixture.store.engine.withdrawals;
 
     /** With no retention period, so that every row has expired. */
-    private final PersonalDataEraser content = fixture.store.engineWith(settings -> settings.retention(Duration.ZERO)).personalDataEraser;
+    private final PersonalDataEraser content =
+            fixture.store.engineWith(settings -> settings.retention(Duration.ZERO)).personalDataEraser;
 
     @Test
     void finds_an_unsent_batch_refund_by_order_number_or_email() {
@@ -272,8 +273,8 @@ class LineSearchTest {
         assertThat(erase(id)).isEqualTo(new ErasureResult.Erased(4));
 
         assertOnlyJaneIsErased();
-        assertThat(fixture.store.engine.auditLog
-                        .page(new AuditLog.Filter(null, "withdraw_line", null, null, null), null, 10))
+        assertThat(fixture.store.engine.auditLog.page(
+                        new AuditLog.Filter(null, "withdraw_line", null, null, null), null, 10))
                 .extracting(AuditLog.Entry::reason)
                 .containsExactly("[erased]");
         assertThat(status(batch, 1)).isEqualTo(Status.WITHDRAWN);
@@ -333,7 +334,9 @@ class LineSearchTest {
     private long checked(BatchLine... lines) {
         var file = new BatchUploads.FileInfo(
                 SHOP, "ann", "concert.csv", List.of("payment_id", "order_number", "customer"), ",");
-        long id = fixture.store.engine.batchUploads
+        long id = fixture.store
+                .engine
+                .batchUploads
                 .upload(
                         file,
                         List.of(lines).iterator(),

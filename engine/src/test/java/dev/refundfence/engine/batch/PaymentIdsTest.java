@@ -1,6 +1,4 @@
 package dev.refundfence.engine.batch;
-import dev.refundfence.engine.types.Policy;
-import dev.refundfence.engine.Engine;
 
 import static dev.refundfence.engine.StoreFixture.ACCOUNT;
 import static dev.refundfence.engine.StoreFixture.LEDGER;
@@ -16,16 +14,15 @@ import dev.refundfence.core.Caller;
 import dev.refundfence.core.EarlierRefund;
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.Concurrently;
+import dev.refundfence.engine.Engine;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.books.Payment;
 import dev.refundfence.engine.books.Payments.StoredPayment;
-import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.intake.RefundRequests;
 import dev.refundfence.engine.intake.RegistrationResult;
 import dev.refundfence.engine.intake.Registrations;
 import dev.refundfence.engine.report.RefundFilter;
 import dev.refundfence.engine.report.RefundQueries.RefundWithExtras;
-import dev.refundfence.engine.report.RefundSearch;
 import dev.refundfence.engine.types.LineVerdict;
 import dev.refundfence.engine.types.Requester;
 import dev.refundfence.refund.IntakeResult;
@@ -51,8 +48,9 @@ class PaymentIdsTest {
     private final StoreFixture store = shop.store;
     // With the application's retries, because concurrent inserts of a payment have no common row to lock and may
     // deadlock.
-    private final Engine engine = StoreFixture.builder(store.pool, shop.providers).build();
-private final Registrations registrations = engine.registrations;
+    private final Engine engine =
+            StoreFixture.builder(store.pool, shop.providers).build();
+    private final Registrations registrations = engine.registrations;
     private final RefundRequests requests = engine.refundRequests;
 
     @Test
@@ -131,7 +129,8 @@ private final Registrations registrations = engine.registrations;
         register("order-1", "debit-1", 10_000);
         request("small", "order-1", 500);
 
-        assertThat(store.engine.refundSearch
+        assertThat(store.engine
+                        .refundSearch
                         .page(RefundFilter.ofPayment(SHOP, "order-1"), null, 10)
                         .items())
                 .extracting(RefundWithExtras::secondPaymentId)

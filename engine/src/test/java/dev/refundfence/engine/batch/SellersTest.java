@@ -1,5 +1,4 @@
 package dev.refundfence.engine.batch;
-import dev.refundfence.engine.Engine;
 
 import static dev.refundfence.engine.StoreFixture.ACCOUNT;
 import static dev.refundfence.engine.StoreFixture.LEDGER;
@@ -10,26 +9,22 @@ import static org.assertj.core.api.Assertions.tuple;
 import dev.refundfence.core.EarlierRefund;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
+import dev.refundfence.engine.Engine;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.books.Origin;
-import dev.refundfence.engine.calls.OutflowCalls;
-import dev.refundfence.engine.calls.Providers;
+import dev.refundfence.engine.dispatch.LowBalances;
+import dev.refundfence.engine.dispatch.LowBalances.LowBalance;
 import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.AuditInfo;
-import dev.refundfence.engine.fence.Holds;
-import dev.refundfence.engine.fence.LowBalances;
-import dev.refundfence.engine.fence.LowBalances.LowBalance;
-import dev.refundfence.engine.inbox.EvidenceInbox;
-import dev.refundfence.engine.inbox.OrphanMatcher;
-import dev.refundfence.engine.inbox.OutflowLookups;
-import dev.refundfence.engine.inbox.WebhookInbox;
-import dev.refundfence.engine.intake.RefundRequests;
+import dev.refundfence.engine.evidence.WebhookInbox;
 import dev.refundfence.engine.intake.RegistrationResult;
 import dev.refundfence.engine.intake.Registrations;
+import dev.refundfence.engine.refund.Holds;
+import dev.refundfence.engine.refund.Jobs;
 import dev.refundfence.engine.report.BacklogCounts;
 import dev.refundfence.engine.report.WorkList;
-import dev.refundfence.engine.review.Reviews;
 import dev.refundfence.engine.types.BatchState;
 import dev.refundfence.engine.types.Requester;
+import dev.refundfence.engine.worker.Providers;
 import dev.refundfence.fake.FakeProvider.Fault;
 import dev.refundfence.fake.FakeStripe;
 import dev.refundfence.provider.PaymentHint;
@@ -83,7 +78,7 @@ class SellersTest {
                     Map.of("api-key", "sk_test_fake", "reverse-transfer", "true", "refund-application-fee", "true"))
             .gateway();
     private final Engine engine = store.engine(gateway);
-private final Registrations registrations = engine.registrations;
+    private final Registrations registrations = engine.registrations;
     private final LowBalances lowBalances = store.engine.lowBalances;
 
     SellersTest() throws IOException {
@@ -147,7 +142,7 @@ private final Registrations registrations = engine.registrations;
     @Test
     void changing_the_seller_of_a_payment_invalidates_the_approval_of_its_refund() {
         ask(1, null);
-        var refund = store.rows.job(job(1));
+        var refund = Jobs.toRefund(store.rows.job(job(1)));
         String without = Holds.approvalDigest(refund, store.rows.paymentOf(job(1)));
 
         registrations.correct(payment(1, CLUB));
@@ -419,8 +414,7 @@ private final Registrations registrations = engine.registrations;
         assertThat(store.rows.dueOutflows(LEDGER, ACCOUNT)).isEmpty();
 
         deliver(thinEvent(CLUB, refund));
-        engine.outflowCalls
-                .lookUp(LEDGER, store.rows.outflow(refund).getId());
+        engine.outflowCalls.lookUp(LEDGER, store.rows.outflow(refund).getId());
         assertThat(store.rows.job(job(1)).getState()).isEqualTo(RefundState.RETURNED);
     }
 
@@ -453,10 +447,9 @@ private final Registrations registrations = engine.registrations;
     }
 
     private List<String> orphans() {
-        return store.engine.reviews
-                .recentOrphans(10).stream()
-                        .map(orphan -> orphan.account() + " " + orphan.providerRefundId())
-                        .toList();
+        return store.engine.reviews.recentOrphans(10).stream()
+                .map(orphan -> orphan.account() + " " + orphan.providerRefundId())
+                .toList();
     }
 
     private static WebhookMessage.OfSeller thinEvent(String seller, String refund) {
@@ -472,15 +465,10 @@ private final Registrations registrations = engine.registrations;
                 "re_copy", List.of("pi_9"), new Money(1_500, "EUR"), ReportedRefund.Status.SUCCEEDED);
         var about = new ProviderEvent.RefundRef(store.rows.job(job(1)).getProviderKey(), "re_copy");
 
-        store.engine.evidenceInbox
-                .store(
-                        webhooks(),
-                        new ProviderEvent(
-                                "evt_1",
-                                about,
-                                send -> copied.outcome(),
-                                new Response("succeeded", null, "{}"),
-                                copied));
+        store.engine.evidenceInbox.store(
+                webhooks(),
+                new ProviderEvent(
+                        "evt_1", about, send -> copied.outcome(), new Response("succeeded", null, "{}"), copied));
 
         assertThat(store.engine.orphanMatcher.matchNext(10)).isZero();
         assertThat(store.rows.observations(job(1))).isEmpty();

@@ -7,7 +7,6 @@ import static dev.refundfence.engine.batch.BatchFixture.tickets;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.engine.StoreFixture;
-import dev.refundfence.engine.report.Stalls;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
@@ -117,8 +116,6 @@ class StuckBatchTest {
     }
 
     private List<Long> stuck() {
-        return StoreFixture.started(shop.store.engine).stalls
-                .check()
-                .stuckBatches();
+        return StoreFixture.started(shop.store.engine).stalls.check().stuckBatches();
     }
 }

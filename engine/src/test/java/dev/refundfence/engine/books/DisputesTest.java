@@ -1,26 +1,21 @@
 package dev.refundfence.engine.books;
-import dev.refundfence.engine.types.Policy;
-import dev.refundfence.engine.Engine;
 
-import static dev.refundfence.engine.fence.Claims.RateLimiter.UNLIMITED;
+import static dev.refundfence.engine.dispatch.RateLimiter.UNLIMITED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.Concurrently;
+import dev.refundfence.engine.Engine;
 import dev.refundfence.engine.Reports;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.books.Payments.StoredPayment;
 import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.db.Databases;
-import dev.refundfence.engine.db.Transactions;
-import dev.refundfence.engine.fence.Claims;
-import dev.refundfence.engine.inbox.EvidenceInbox;
 import dev.refundfence.engine.report.ConsistencyCheck;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.refund.ClaimResult;
 import dev.refundfence.refund.ValidRefundRequest;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -183,9 +178,11 @@ class DisputesTest {
     private long countSelectsOfClaim(Engine session, String key) {
         ValidRefundRequest request = StoreFixture.request(key, "pay", new Money(5, "EUR"));
         store.refundIntake.accept(request);
-        
+
         long before = countSelects(session);
-        assertThat(session.claims.claim(request.key(), UUID.randomUUID(), UNLIMITED).result())
+        assertThat(session.claims
+                        .claim(request.key(), UUID.randomUUID(), UNLIMITED)
+                        .result())
                 .isEqualTo(ClaimResult.Status.CLAIMED);
         return countSelects(session) - before;
     }
@@ -210,14 +207,13 @@ class DisputesTest {
             return store.paymentIntake.register(new Payment(StoreFixture.SHOP, id, at, new Money(100, "EUR")));
         }
         String[] parts = step.split(":", -1);
-        return engine.evidenceInbox
-                .store(
-                        SOURCE,
-                        new Dispute(
-                                parts[1],
-                                List.of(id),
-                                Dispute.Status.valueOf(parts[0].toUpperCase(Locale.ROOT)),
-                                parts[2].equals("-") ? null : new Money(Long.parseLong(parts[2]), "EUR"),
-                                Instant.ofEpochSecond(1_796_040_000 + Long.parseLong(parts[3]))));
+        return engine.evidenceInbox.store(
+                SOURCE,
+                new Dispute(
+                        parts[1],
+                        List.of(id),
+                        Dispute.Status.valueOf(parts[0].toUpperCase(Locale.ROOT)),
+                        parts[2].equals("-") ? null : new Money(Long.parseLong(parts[2]), "EUR"),
+                        Instant.ofEpochSecond(1_796_040_000 + Long.parseLong(parts[3]))));
     }
 }

@@ -7,7 +7,6 @@ import dev.refundfence.core.Money;
 import dev.refundfence.engine.Reports;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.books.Payments.StoredPayment;
-import dev.refundfence.engine.books.outbox.UndeliveredEvents;
 import dev.refundfence.engine.books.outbox.UndeliveredEvents.UndeliveredEvent;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.ReportedRefund.Status;

@@ -1,13 +1,13 @@
 package dev.refundfence.engine.books;
-import dev.refundfence.engine.db.Tx;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.Blocked;
 import dev.refundfence.engine.StoreFixture;
-import dev.refundfence.engine.fence.FencedCalls;
-import dev.refundfence.engine.fence.LockedRefund;
+import dev.refundfence.engine.db.Tx;
+import dev.refundfence.engine.evidence.StoreOutcome;
+import dev.refundfence.engine.refund.LockedRefund;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.refund.ClaimResult;
 import dev.refundfence.refund.Fence;
@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.jooq.DSLContext;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -75,7 +74,7 @@ class PaymentLockTest {
             return waiting;
         });
 
-        assertThat(stored.join()).isEqualTo(FencedCalls.StoreOutcome.LATE);
+        assertThat(stored.join()).isEqualTo(StoreOutcome.LATE);
     }
 
     @Test

@@ -2,10 +2,10 @@ package dev.refundfence.engine.contracts;
 
 import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.core.NextAction;
-import dev.refundfence.engine.fence.rules.ClaimFacts;
-import dev.refundfence.engine.fence.rules.Observation;
-import dev.refundfence.engine.fence.rules.RefundFacts;
-import dev.refundfence.engine.fence.rules.RefundFacts.Call;
+import dev.refundfence.engine.refund.rules.ClaimFacts;
+import dev.refundfence.engine.refund.rules.Observation;
+import dev.refundfence.engine.refund.rules.RefundFacts;
+import dev.refundfence.engine.refund.rules.RefundFacts.Call;
 import dev.refundfence.engine.types.OutcomeKind;
 import dev.refundfence.engine.types.ReportSource;
 import dev.refundfence.provider.ProviderOutcome;

@@ -1,11 +1,11 @@
 package dev.refundfence.engine.contracts;
 
 import dev.refundfence.core.NextAction;
-import dev.refundfence.engine.fence.rules.Decision;
-import dev.refundfence.engine.fence.rules.Decision.ManualReview;
-import dev.refundfence.engine.fence.rules.Decision.Reschedule;
-import dev.refundfence.engine.fence.rules.RefundFacts.Call;
-import dev.refundfence.engine.fence.rules.RefundPolicy;
+import dev.refundfence.engine.refund.rules.Decision;
+import dev.refundfence.engine.refund.rules.Decision.ManualReview;
+import dev.refundfence.engine.refund.rules.Decision.Reschedule;
+import dev.refundfence.engine.refund.rules.RefundFacts.Call;
+import dev.refundfence.engine.refund.rules.RefundPolicy;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderContract.LookupWay;
 import dev.refundfence.provider.ProviderOutcome;

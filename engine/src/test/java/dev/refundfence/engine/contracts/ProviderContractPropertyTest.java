@@ -6,12 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
 import dev.refundfence.core.NextAction;
-import dev.refundfence.engine.fence.rules.Decision;
-import dev.refundfence.engine.fence.rules.Decision.Reschedule;
-import dev.refundfence.engine.fence.rules.EvidenceFold;
-import dev.refundfence.engine.fence.rules.Observation;
-import dev.refundfence.engine.fence.rules.RefundFacts.Call;
-import dev.refundfence.engine.fence.rules.RefundPolicy;
+import dev.refundfence.engine.refund.rules.Decision;
+import dev.refundfence.engine.refund.rules.Decision.Reschedule;
+import dev.refundfence.engine.refund.rules.EvidenceFold;
+import dev.refundfence.engine.refund.rules.Observation;
+import dev.refundfence.engine.refund.rules.RefundFacts.Call;
+import dev.refundfence.engine.refund.rules.RefundPolicy;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderOutcome.Ambiguous;

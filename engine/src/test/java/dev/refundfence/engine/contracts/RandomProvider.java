@@ -1,6 +1,6 @@
 package dev.refundfence.engine.contracts;
 
-import dev.refundfence.engine.fence.rules.Observation;
+import dev.refundfence.engine.refund.rules.Observation;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderContract.Resend;
 import dev.refundfence.provider.ProviderOutcome;

@@ -1,13 +1,13 @@
 package dev.refundfence.engine.db;
-import dev.refundfence.engine.types.Policy;
-import dev.refundfence.engine.Engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.engine.Blocked;
+import dev.refundfence.engine.Engine;
 import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.types.Policy;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jooq.DSLContext;

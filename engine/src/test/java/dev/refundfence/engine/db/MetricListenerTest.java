@@ -50,8 +50,10 @@ class MetricListenerTest {
 
     @Test
     void listener_exception_does_not_change_result() {
-        Transactions transactions = store.engineWith(settings -> settings.metrics(news -> {throw new IllegalStateException("the numbers are broken");
-        })).transactions;
+        Transactions transactions = store.engineWith(settings -> settings.metrics(news -> {
+                    throw new IllegalStateException("the numbers are broken");
+                }))
+                .transactions;
 
         String answer = transactions.write(sql -> {
             sql.reportAfterCommit(new ClaimTakenOver());

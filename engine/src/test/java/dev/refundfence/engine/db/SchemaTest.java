@@ -1,13 +1,13 @@
 package dev.refundfence.engine.db;
-import dev.refundfence.engine.types.Policy;
-import dev.refundfence.engine.Engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.refundfence.engine.Engine;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.migration.Schema;
+import dev.refundfence.engine.types.Policy;
 import dev.refundfence.services.DatabaseServer;
 import dev.refundfence.services.SchemaAccess;
 import dev.refundfence.sql.StatementRejectedException;
@@ -157,7 +157,8 @@ class SchemaTest {
         for (SchemaAccess access : List.of(store.access, store.server.freshSchema())) {
             DatabaseLogin owner = new DatabaseLogin(access.url(), access.migrationUser(), access.migrationPassword());
             try (var pool = Databases.pool(owner, "owner", 1)) {
-                assertThat(new DatabaseChecks(Engine.transactions(pool, Policy.DEFAULT), owner).isUserDeniedDeletingResponses())
+                assertThat(new DatabaseChecks(Engine.transactions(pool, Policy.DEFAULT), owner)
+                                .isUserDeniedDeletingResponses())
                         .isFalse();
             }
         }

@@ -1,6 +1,4 @@
 package dev.refundfence.engine.db;
-import dev.refundfence.engine.types.Policy;
-import dev.refundfence.engine.Engine;
 
 import static dev.refundfence.engine.schema.Tables.PAYMENTS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
@@ -8,8 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.refundfence.engine.Engine;
 import dev.refundfence.engine.StoreFixture;
-import dev.refundfence.engine.books.Payments;
+import dev.refundfence.engine.types.Policy;
 import dev.refundfence.sql.DatabaseFailedException;
 import dev.refundfence.sql.TransactionResult;
 import java.lang.reflect.InvocationHandler;
@@ -209,8 +208,8 @@ class TransactionTest {
         String payment = store.payment();
         AtomicInteger rounds = new AtomicInteger();
         Engine engine = StoreFixture.engineOn(new HikariDataSource());
-Transactions transactions = engine.transactions;
-try (var backup =
+        Transactions transactions = engine.transactions;
+        try (var backup =
                         DSL.using(store.access.url(), store.access.migrationUser(), store.access.migrationPassword());
                 var writes = Databases.forWriteRequests(store.login(), Duration.ofMillis(3_999));
                 var reads = Databases.forReadRequests(store.login(), Duration.ofSeconds(20))) {
@@ -223,8 +222,7 @@ try (var backup =
             transactions.beginRequest(reads);
 
             assertThat(rounds).hasValue(1);
-            assertThat(engine.payments.find(StoreFixture.SHOP, payment))
-                    .isPresent();
+            assertThat(engine.payments.find(StoreFixture.SHOP, payment)).isPresent();
         }
     }
 
@@ -242,7 +240,8 @@ try (var backup =
                     .isLessThan(Duration.ofMinutes(1));
             // Written through the binding and compared by the server itself.
             long job = store.accepted();
-            transactions.write(sql -> sql.update(REFUND_JOBS)
+            transactions.write(sql -> sql.dsl()
+                    .update(REFUND_JOBS)
                     .set(REFUND_JOBS.WAKE_AT, read)
                     .where(REFUND_JOBS.ID.eq(job))
                     .execute());

@@ -1,8 +1,4 @@
 package dev.refundfence.engine.dispatch;
-import dev.refundfence.engine.calls.ScriptedGateway;
-import dev.refundfence.engine.calls.Providers;
-import dev.refundfence.engine.types.Policy;
-import dev.refundfence.engine.Engine;
 
 import static dev.refundfence.engine.StoreFixture.ACCOUNT;
 import static dev.refundfence.engine.StoreFixture.CONTRACT;
@@ -17,20 +13,19 @@ import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
+import dev.refundfence.engine.Engine;
 import dev.refundfence.engine.Rows;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.books.Payment;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.Databases;
-import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl;
-import dev.refundfence.engine.fence.LockedRefund;
-import dev.refundfence.engine.fence.rules.Decision;
-import dev.refundfence.engine.intake.DailyLimits;
 import dev.refundfence.engine.intake.RefundIntake;
-import dev.refundfence.engine.intake.SingleOperatorLimits;
-import dev.refundfence.engine.intake.WorkflowStart;
+import dev.refundfence.engine.refund.LockedRefund;
+import dev.refundfence.engine.refund.rules.Decision;
 import dev.refundfence.engine.types.Lane;
+import dev.refundfence.engine.worker.Providers;
+import dev.refundfence.engine.worker.ScriptedGateway;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderContract.LookupPromise;
 import dev.refundfence.provider.ProviderContract.LookupWay;
@@ -48,8 +43,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -66,9 +59,10 @@ class AdmissionsTest {
     private final StoreFixture store = StoreFixture.shared();
     private final List<ValidRefundRequest> started = new ArrayList<>();
     private final PermitBalances balances = new PermitBalances();
-    private final Engine engine = StoreFixture.started(store.engineWith(settings -> settings.permitBalances(balances).workflowStarter(started::add)));
-private final Admissions admissions = engine.admissions;
-private final RefundIntake intake = engine.refundIntake;
+    private final Engine engine = StoreFixture.started(
+            store.engineWith(settings -> settings.permitBalances(balances).workflowStarter(started::add)));
+    private final Admissions admissions = engine.admissions;
+    private final RefundIntake intake = engine.refundIntake;
 
     @AfterEach
     void close() {
@@ -125,7 +119,7 @@ private final RefundIntake intake = engine.refundIntake;
         timePasses();
 
         List<Admissions> others = IntStream.range(0, 3)
-                .mapToObj(n -> instance( new PermitBalances()))
+                .mapToObj(n -> instance(new PermitBalances()))
                 .toList();
         var rounds = others.stream()
                 .map(other -> CompletableFuture.supplyAsync(other::admitDueWork, Thread.ofVirtual()::start))
@@ -144,7 +138,7 @@ private final RefundIntake intake = engine.refundIntake;
         accept("shop", "single", 8, false);
         var rejected = new PermitBalances();
         IntStream.range(0, 100).forEach(n -> rejected.countRejection(LEDGER));
-        instance( rejected).admitDueWork().forEach(this::claim);
+        instance(rejected).admitDueWork().forEach(this::claim);
 
         timePasses();
         assertThat(admitted()).hasSize(1).allSatisfy(this::claim);
@@ -216,7 +210,8 @@ private final RefundIntake intake = engine.refundIntake;
     void failure_to_dispatch_for_one_provider_does_not_affect_other_providers() {
         long job = store.accepted();
         var providers = new Providers(Map.of(LEDGER, new ScriptedGateway(), "broken", new ScriptedGateway()));
-Admissions both = StoreFixture.started(store.engine(providers, settings -> settings.permitBalances(balances))).admissions;
+        Admissions both =
+                StoreFixture.started(store.engine(providers, settings -> settings.permitBalances(balances))).admissions;
         store.asOwner("ALTER TABLE provider_rate_limits ADD CONSTRAINT ck_broken"
                 + " CHECK (provider <> 'broken' OR permits_used_until < '2000-01-01')");
         try {
@@ -365,7 +360,9 @@ Admissions both = StoreFixture.started(store.engine(providers, settings -> setti
         assertThat(admitted()).extracting(Admissions.AdmittedRefund::jobId).containsExactly(lost.jobId());
 
         store.rows.resumeSends();
-        assertThat(store.engine.admissions.admitDueWork()).as("an instance that has not checked the database").isEmpty();
+        assertThat(store.engine.admissions.admitDueWork())
+                .as("an instance that has not checked the database")
+                .isEmpty();
         assertThat(admitted()).extracting(Admissions.AdmittedRefund::jobId).containsExactly(waiting);
     }
 
@@ -412,7 +409,7 @@ Admissions both = StoreFixture.started(store.engine(providers, settings -> setti
 
     @Test
     void new_refund_starts_immediately_only_without_backlog() {
-        
+
         ValidRefundRequest first = StoreFixture.request(store.payment(), 1_500);
         admissions.admitDueWork();
 
@@ -430,7 +427,7 @@ Admissions both = StoreFixture.started(store.engine(providers, settings -> setti
 
     @Test
     void second_refund_of_a_payment_is_queued_while_the_first_is_unfinished() {
-        
+
         String payment = store.payment();
         ValidRefundRequest first = StoreFixture.request(payment, 1_500);
         admissions.admitDueWork();
@@ -496,7 +493,6 @@ Admissions both = StoreFixture.started(store.engine(providers, settings -> setti
         assertThat(admitted()).extracting(Admissions.AdmittedRefund::jobId).containsExactly(other);
     }
 
-
     @Test
     void individual_refund_can_skip_a_queue_of_bulk_refunds() {
         limit(ONE_IN_100_SECONDS);
@@ -513,7 +509,7 @@ Admissions both = StoreFixture.started(store.engine(providers, settings -> setti
 
     @Test
     void duplicate_refund_request_does_not_count_toward_the_rate_limit() {
-        
+
         ValidRefundRequest request = StoreFixture.request(store.payment(), 1_500);
         admissions.admitDueWork();
         intake.accept(request);
@@ -533,8 +529,7 @@ Admissions both = StoreFixture.started(store.engine(providers, settings -> setti
         assertThat(claim(store.rows.key(job)).result()).isEqualTo(ClaimResult.Status.QUEUED);
         assertThat(store.rows.job(job).getLane()).isEqualTo(Lane.SINGLE);
         store.rows.changeTime(job, REFUND_JOBS.WAKE_AT, "wake_at - INTERVAL 1 SECOND");
-        assertThat(instance( new PermitBalances()).admitDueWork())
-                .hasSize(1);
+        assertThat(instance(new PermitBalances()).admitDueWork()).hasSize(1);
     }
 
     @Test
@@ -578,21 +573,19 @@ Admissions both = StoreFixture.started(store.engine(providers, settings -> setti
                         UNION SELECT 'ready', 'poll', 720 UNION SELECT 'cancelled', 'no_call', NULL) kind""");
             large.rows.execute("ANALYZE TABLE refund_jobs");
             Engine session = StoreFixture.started(StoreFixture.engineOn(one));
-Rows counters = new Rows(session.transactions);
+            Rows counters = new Rows(session.transactions);
             long before = counters.rowsRead();
 
-            List<Admissions.Work> work =
-                    session.admissions.admitDueWork();
+            List<Admissions.Work> work = session.admissions.admitDueWork();
 
             assertThat(work).anyMatch(each -> ((Admissions.AdmittedRefund) each).jobId() == like);
             assertThat(counters.rowsRead() - before).isLessThan(300);
         }
     }
 
-private Admissions instance(PermitBalances own) {
-return StoreFixture.started(store.engineWith(settings -> settings.permitBalances(own))).admissions;
-}
-
+    private Admissions instance(PermitBalances own) {
+        return StoreFixture.started(store.engineWith(settings -> settings.permitBalances(own))).admissions;
+    }
 
     /** Accepts refunds with the keys {@code name-0}, {@code name-1} and so on, and returns their ids. */
     private List<Long> accept(String callerName, String name, int count, boolean bulk) {

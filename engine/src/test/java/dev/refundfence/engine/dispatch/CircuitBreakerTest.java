@@ -1,6 +1,5 @@
 package dev.refundfence.engine.dispatch;
 
-import static dev.refundfence.engine.StoreFixture.ACCOUNT;
 import static dev.refundfence.engine.StoreFixture.CONTRACT;
 import static dev.refundfence.engine.StoreFixture.LEDGER;
 import static dev.refundfence.engine.schema.Tables.PROVIDER_CONTROLS;
@@ -11,13 +10,14 @@ import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.Reports;
 import dev.refundfence.engine.StoreFixture;
-import dev.refundfence.engine.calls.ScriptedGateway;
-import dev.refundfence.engine.calls.Worker;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl;
 import dev.refundfence.engine.dispatch.rules.ProbeIntervals;
-import dev.refundfence.engine.fence.rules.Decision;
+import dev.refundfence.engine.refund.Jobs;
+import dev.refundfence.engine.refund.rules.Decision;
 import dev.refundfence.engine.report.Stalls;
+import dev.refundfence.engine.worker.ScriptedGateway;
+import dev.refundfence.engine.worker.Worker;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ReportedRefund;
@@ -89,12 +89,14 @@ class CircuitBreakerTest {
         send(job, UNREACHABLE);
         store.rows.changeTime(job, REFUND_JOBS.NEXT_RUN_AT, "UTC_TIMESTAMP(6) + INTERVAL 1 HOUR");
         admitted();
-        assertThat(admissions.tryAdmitNewRefund(store.rows.job(job), false)).isNotNull();
+        assertThat(admissions.tryToSkipQueue(Jobs.toRefund(store.rows.job(job)), store.rows.paymentOf(job)))
+                .isNotNull();
 
         open();
         admitted();
 
-        assertThat(admissions.tryAdmitNewRefund(store.rows.job(job), false)).isNull();
+        assertThat(admissions.tryToSkipQueue(Jobs.toRefund(store.rows.job(job)), store.rows.paymentOf(job)))
+                .isNull();
     }
 
     @Test
@@ -216,9 +218,7 @@ class CircuitBreakerTest {
         store.rows.changeTime(store.accepted(), REFUND_JOBS.NEXT_RUN_AT, "UTC_TIMESTAMP(6) - INTERVAL 3 MINUTE");
         open();
 
-        assertThat(StoreFixture.started(store.engine).stalls
-                        .check()
-                        .stalls())
+        assertThat(StoreFixture.started(store.engine).stalls.check().stalls())
                 .extracting(Stalls.Stall::cause)
                 .containsExactly(StallCause.BREAKER_OPEN);
     }

@@ -1,12 +1,11 @@
 package dev.refundfence.engine.dispatch;
-import dev.refundfence.engine.types.Policy;
-import dev.refundfence.engine.Engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.engine.Engine;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.db.Databases;
-import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.types.Policy;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;

@@ -112,12 +112,10 @@ class ProviderControlsTest {
 
     private static List<String> changes(String provider) {
         var all = new AuditLog.Filter(null, null, null, null, null);
-        return store.engine.auditLog
-                .page(all, null, 100).reversed().stream()
-                        .filter(entry -> entry.detail() != null && (entry.detail() + ",").startsWith(provider + ","))
-                        .map(entry ->
-                                entry.operator() + " " + entry.action() + " " + entry.detail() + ": " + entry.reason())
-                        .toList();
+        return store.engine.auditLog.page(all, null, 100).reversed().stream()
+                .filter(entry -> entry.detail() != null && (entry.detail() + ",").startsWith(provider + ","))
+                .map(entry -> entry.operator() + " " + entry.action() + " " + entry.detail() + ": " + entry.reason())
+                .toList();
     }
 
     @Test

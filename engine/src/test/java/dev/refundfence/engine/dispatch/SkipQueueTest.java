@@ -21,7 +21,8 @@ class SkipQueueTest {
     private final StoreFixture store = StoreFixture.shared();
 
     private final PermitBalances balances = new PermitBalances();
-    private final Admissions admissions = StoreFixture.started(store.engineWith(settings -> settings.permitBalances(balances))).admissions;
+    private final Admissions admissions =
+            StoreFixture.started(store.engineWith(settings -> settings.permitBalances(balances))).admissions;
 
     @Test
     void refund_is_claimed_immediately_if_queue_is_empty() {

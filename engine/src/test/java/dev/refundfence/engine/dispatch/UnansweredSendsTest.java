@@ -1,9 +1,9 @@
 package dev.refundfence.engine.dispatch;
-import dev.refundfence.engine.StoreFixture;
-import com.zaxxer.hikari.HikariDataSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.zaxxer.hikari.HikariDataSource;
+import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.provider.ProviderOutcome;
 import java.util.List;
 import java.util.stream.LongStream;

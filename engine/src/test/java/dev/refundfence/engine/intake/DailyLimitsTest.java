@@ -1,5 +1,4 @@
 package dev.refundfence.engine.intake;
-import dev.refundfence.engine.types.Policy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,6 +6,7 @@ import dev.refundfence.core.Money;
 import dev.refundfence.engine.Concurrently;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.report.ConsistencyCheck;
+import dev.refundfence.engine.types.Policy;
 import dev.refundfence.refund.IntakeResult;
 import dev.refundfence.refund.ValidRefundRequest;
 import java.util.List;
@@ -28,8 +28,7 @@ class DailyLimitsTest {
 
     private String submit(ValidRefundRequest request) {
         Policy limits = StoreFixture.POLICY.withDailyLimits(Map.of("shop", Map.of("EUR", 1000L)));
-        IntakeResult result = store.engine(limits).refundIntake
-                .accept(request);
+        IntakeResult result = store.engine(limits).refundIntake.accept(request);
         return result instanceof IntakeResult.Rejected rejected
                 ? rejected.code().word()
                 : result.getClass().getSimpleName();

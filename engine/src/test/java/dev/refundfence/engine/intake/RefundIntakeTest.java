@@ -1,5 +1,4 @@
 package dev.refundfence.engine.intake;
-import dev.refundfence.engine.calls.Providers;
 
 import static dev.refundfence.engine.schema.Tables.OUTBOX_EVENTS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
@@ -10,8 +9,9 @@ import dev.refundfence.core.ProviderKey;
 import dev.refundfence.engine.Concurrently;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.books.Disputes;
-import dev.refundfence.engine.fence.Jobs;
+import dev.refundfence.engine.refund.Jobs;
 import dev.refundfence.engine.types.Requester;
+import dev.refundfence.engine.worker.Providers;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.ProviderContract.Capabilities;
 import dev.refundfence.refund.IntakeResult;
@@ -118,7 +118,7 @@ class RefundIntakeTest {
         String payload = store.transactions.read(sql -> sql.fetchSingle(
                         OUTBOX_EVENTS,
                         OUTBOX_EVENTS.JOB_ID.eq(Objects.requireNonNull(Jobs.find(sql, request.key()))
-                                .getId()))
+                                .id()))
                 .getPayload());
         assertThat(payload).containsPattern("\"refundable_minor\": ?6200");
     }
@@ -161,8 +161,7 @@ class RefundIntakeTest {
     @Test
     void partial_refund_is_rejected_if_provider_lacks_support() {
         Capabilities wholeOnly = new Capabilities(false, false, Map.of());
-        RefundIntake strict =
-                store.engine(StoreFixture.CONTRACT.with(wholeOnly)).refundIntake;
+        RefundIntake strict = store.engine(StoreFixture.CONTRACT.with(wholeOnly)).refundIntake;
         String payment = store.payment(10_000, "EUR");
         Rejected part = (Rejected) strict.accept(StoreFixture.request("k-part", payment, eur(9_999)));
         assertThat(part.code()).isEqualTo(RejectionCode.AMOUNT_INVALID);

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.StoreFixture;
-import dev.refundfence.engine.calls.ScriptedGateway;
+import dev.refundfence.engine.worker.ScriptedGateway;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.RejectionCode;
 import dev.refundfence.refund.ValidPaymentRequest;
@@ -68,11 +68,7 @@ class RegistrationsTest {
     }
 
     private static RegistrationResult register(String id, String atProvider, Money captured) {
-        return store.engine.registrations
-                .register(new ValidPaymentRequest(
-                        StoreFixture.SHOP,
-                        id,
-                        new ValidPaymentRequest.ProviderRef("ledger", null, atProvider),
-                        captured));
+        return store.engine.registrations.register(new ValidPaymentRequest(
+                StoreFixture.SHOP, id, new ValidPaymentRequest.ProviderRef("ledger", null, atProvider), captured));
     }
 }

@@ -9,11 +9,10 @@ import dev.refundfence.core.NextAction;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.StoreFixture;
-import dev.refundfence.engine.fence.LockedRefund;
-import dev.refundfence.engine.fence.UnclaimedRefund;
-import dev.refundfence.engine.fence.rules.Decision;
 import dev.refundfence.engine.intake.RejectedRequests.RejectedRequest;
-import dev.refundfence.engine.report.RefundQueries;
+import dev.refundfence.engine.refund.LockedRefund;
+import dev.refundfence.engine.refund.UnclaimedRefund;
+import dev.refundfence.engine.refund.rules.Decision;
 import dev.refundfence.engine.report.WorkList;
 import dev.refundfence.engine.review.Reviews.OpenReview;
 import dev.refundfence.engine.types.Requester;
@@ -127,7 +126,8 @@ class UnpaidItemsTest {
     @Test
     void customer_stays_in_the_inbox_if_the_shops_successor_is_not_approved_or_is_cancelled() {
         fail("shirt");
-        store.engine(StoreFixture.POLICY.withApprovalAbove(Map.of("EUR", 100L))).refundIntake
+        store.engine(StoreFixture.POLICY.withApprovalAbove(Map.of("EUR", 100L)))
+                .refundIntake
                 .accept(request("shirt:again", payment, 1_500));
         assertThat(refunds()).containsExactly("shirt:again held_approval");
         store.transactions.write(sql -> {

@@ -1,6 +1,4 @@
 package dev.refundfence.engine.migration;
-import dev.refundfence.engine.types.Policy;
-import dev.refundfence.engine.Engine;
 
 import static dev.refundfence.engine.schema.Tables.PAYMENTS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
@@ -8,14 +6,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.core.Money;
+import dev.refundfence.engine.Engine;
 import dev.refundfence.engine.StoreFixture;
-import dev.refundfence.engine.batch.BatchReports;
 import dev.refundfence.engine.batch.BatchReports.Total;
 import dev.refundfence.engine.batch.BatchReports.WarnedLines;
 import dev.refundfence.engine.batch.LineWarning;
 import dev.refundfence.engine.db.Databases;
 import dev.refundfence.engine.db.Transactions;
-import dev.refundfence.engine.fence.Holds;
+import dev.refundfence.engine.refund.Holds;
+import dev.refundfence.engine.refund.Jobs;
 import dev.refundfence.engine.report.ConsistencyCheck;
 import dev.refundfence.refund.IntakeResult;
 import dev.refundfence.refund.RejectionCode;
@@ -35,7 +34,7 @@ class ConversionTest {
     private static TestDatabase database;
     private static HikariDataSource pool;
     private static Engine engine;
-private static Transactions transactions;
+    private static Transactions transactions;
 
     @BeforeAll
     static void convert() {
@@ -43,7 +42,7 @@ private static Transactions transactions;
         database.migrate();
         pool = Databases.pool(database.login(), "converted", 1);
         engine = StoreFixture.engineOn(pool);
-transactions = engine.transactions;
+        transactions = engine.transactions;
     }
 
     @AfterAll
@@ -108,7 +107,7 @@ transactions = engine.transactions;
     void approval_stays_as_valid_as_it_was(String key, boolean lacksApproval) {
         assertThat(transactions.<Boolean>read(sql -> Holds.lacksApproval(
                         sql,
-                        sql.fetchSingle(REFUND_JOBS, REFUND_JOBS.OPERATION_KEY.eq(key)),
+                        Jobs.toRefund(sql.fetchSingle(REFUND_JOBS, REFUND_JOBS.OPERATION_KEY.eq(key))),
                         sql.fetchSingle(PAYMENTS, PAYMENTS.PAYMENT_ID.eq(key)))))
                 .isEqualTo(lacksApproval);
     }
@@ -162,12 +161,11 @@ transactions = engine.transactions;
     void repeated_rejection_claims_no_balance_because_none_was_stored() {
         var repeat = StoreFixture.request("too-large", "too-large", new Money(3000, "EUR"));
 
-        assertThat(engine.refundIntake.accept(repeat))
-                .isInstanceOfSatisfying(IntakeResult.Rejected.class, rejected -> {
-                    assertThat(rejected.code()).isEqualTo(RejectionCode.EXCEEDS_REFUNDABLE);
-                    assertThat(rejected.refundableMinor()).isNull();
-                    assertThat(rejected.message()).doesNotContain("zero");
-                });
+        assertThat(engine.refundIntake.accept(repeat)).isInstanceOfSatisfying(IntakeResult.Rejected.class, rejected -> {
+            assertThat(rejected.code()).isEqualTo(RejectionCode.EXCEEDS_REFUNDABLE);
+            assertThat(rejected.refundableMinor()).isNull();
+            assertThat(rejected.message()).doesNotContain("zero");
+        });
     }
 
     @Test

@@ -5,8 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.StoreFixture;
-import dev.refundfence.engine.fence.rules.Decision;
-import dev.refundfence.engine.report.WorkList;
+import dev.refundfence.engine.refund.rules.Decision;
 import dev.refundfence.engine.types.WaitsFor;
 import dev.refundfence.provider.ProviderOutcome.Declined;
 import dev.refundfence.refund.Fence;

@@ -1,9 +1,7 @@
 package dev.refundfence.engine.race;
-import dev.refundfence.engine.types.Policy;
-import dev.refundfence.engine.Engine;
 
+import dev.refundfence.engine.Engine;
 import dev.refundfence.engine.StoreFixture;
-import dev.refundfence.engine.db.Transactions;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -44,8 +42,8 @@ final class Interleaving {
             return result instanceof Connection connection ? stopping(connection) : result;
         });
         Engine engine = StoreFixture.engineOn(stopping);
-engine.transactions.failOnDeadlock();
-String answer = first.apply(engine);
+        engine.transactions.failOnDeadlock();
+        String answer = first.apply(engine);
         return secondAnswer == null ? List.of() : List.of(answer, secondAnswer.join());
     }
 

@@ -1,6 +1,4 @@
 package dev.refundfence.engine.race;
-import dev.refundfence.engine.db.Tx;
-import dev.refundfence.engine.Engine;
 
 import static dev.refundfence.engine.StoreFixture.ACCOUNT;
 import static dev.refundfence.engine.StoreFixture.CONTRACT;
@@ -10,6 +8,7 @@ import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
+import dev.refundfence.engine.Engine;
 import dev.refundfence.engine.Reports;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.books.Payment;
@@ -17,20 +16,15 @@ import dev.refundfence.engine.books.PaymentTables;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.db.DatabaseClock;
-import dev.refundfence.engine.db.Transactions;
-import dev.refundfence.engine.fence.ClosingSteps;
-import dev.refundfence.engine.inbox.EvidenceInbox;
-import dev.refundfence.engine.inbox.OutflowLookups;
-import dev.refundfence.engine.intake.DailyLimits;
-import dev.refundfence.engine.intake.PaymentIntake;
+import dev.refundfence.engine.db.Tx;
+import dev.refundfence.engine.evidence.OutflowLookups;
 import dev.refundfence.engine.review.Resolutions;
-import dev.refundfence.engine.review.Reviews;
 import dev.refundfence.engine.review.rules.Proposal;
 import dev.refundfence.engine.review.rules.ResolutionResult;
 import dev.refundfence.engine.schema.tables.records.OutflowsRecord;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import dev.refundfence.engine.types.Resolution;
-import dev.refundfence.provider.PaymentRead;
+import dev.refundfence.engine.worker.ClosingSteps;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ReportedRefund;
@@ -40,9 +34,7 @@ import dev.refundfence.refund.Fence;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.UUID;
-import org.jooq.DSLContext;
 
 /** A payment of 100.00 EUR at the start of a race, and the steps that may meet there. Every refund is of 15.00 EUR. */
 final class OutflowScene {
@@ -98,7 +90,10 @@ final class OutflowScene {
             case LOOKING_UP -> {
                 take(Step.EXTERNAL_HINT, store.engine);
                 long id = store.transactions.read(this::outflows).getFirst().getId();
-                lookUp = store.engineWith(settings -> settings.lease(Duration.ofHours(1))).outflowLookups.claim(id, CONTRACT).orElseThrow();
+                lookUp = store.engineWith(settings -> settings.lease(Duration.ofHours(1)))
+                        .outflowLookups
+                        .claim(id, CONTRACT)
+                        .orElseThrow();
             }
             case RELEASE_PROPOSED -> {
                 send();
@@ -129,25 +124,16 @@ final class OutflowScene {
         ResolutionResult answer =
                 store.resolutions.propose(store.proposal(holder.jobId(), resolution, Proposal.Details.NONE), manner);
         proposal = ((ResolutionResult.AwaitingApproval) answer).id();
-        effect = store.engine.reviews
-                .proposals(List.of(proposal))
-                .getFirst()
-                .effect();
+        effect = store.engine.reviews.proposals(List.of(proposal)).getFirst().effect();
     }
 
     /** Takes the step and returns the code of its result. */
     String take(Step step, Engine over) {
         return switch (step) {
             case REGISTER ->
-                RaceStep.word(over.paymentIntake
-                        .register(new Payment(
-                                SHOP,
-                                payment,
-                                new Payment.ProviderRef(LEDGER, ACCOUNT, payment),
-                                new Money(10_000, "EUR"))));
-            case NEW_REFUND ->
-                RaceStep.word(over.refundIntake
-                        .accept(StoreFixture.request(payment, AMOUNT.minor())));
+                RaceStep.word(over.paymentIntake.register(new Payment(
+                        SHOP, payment, new Payment.ProviderRef(LEDGER, ACCOUNT, payment), new Money(10_000, "EUR"))));
+            case NEW_REFUND -> RaceStep.word(over.refundIntake.accept(StoreFixture.request(payment, AMOUNT.minor())));
             case WRITE -> RaceStep.word(new ClosingSteps(over.fencedWrites).write(holder));
             case OWN_HINT -> store(over, event(true, Status.SUCCEEDED), false);
             case OWN_FAILURE_PROOF -> store(over, event(true, Status.FAILED), true);
@@ -162,11 +148,9 @@ final class OutflowScene {
                 yield "written";
             }
             case APPROVE ->
-                RaceStep.word(over.resolutions
-                        .approve(proposal, effect, "bob", Resolutions.DecisionMode.SINGLE));
+                RaceStep.word(over.resolutions.approve(proposal, effect, "bob", Resolutions.DecisionMode.SINGLE));
         };
     }
-
 
     private ProviderEvent event(boolean own, Status status) {
         var refund = new ReportedRefund((own ? "own-" : "outside-") + payment, List.of(payment), AMOUNT, status);

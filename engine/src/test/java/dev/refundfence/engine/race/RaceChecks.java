@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.Rows;
-import dev.refundfence.engine.fence.RefundHistory;
+import dev.refundfence.engine.refund.RefundHistory;
 import dev.refundfence.engine.schema.tables.records.RefundAttemptsRecord;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.schema.tables.records.RefundTransitionsRecord;

@@ -5,8 +5,8 @@ import static dev.refundfence.engine.schema.Tables.REVIEW_RESOLUTIONS;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.StoreFixture;
-import dev.refundfence.engine.fence.Jobs;
 import dev.refundfence.engine.race.RaceStep.RaceManner;
+import dev.refundfence.engine.refund.Jobs;
 import dev.refundfence.engine.review.Resolutions;
 import dev.refundfence.engine.review.rules.Proposal;
 import dev.refundfence.engine.review.rules.ResolutionResult;
@@ -54,7 +54,7 @@ record RaceScene(
     }
 
     RefundKey key() {
-        return Jobs.key(row);
+        return Jobs.toRefund(row).key();
     }
 
     /** Each claimer has its own claim id; a copy has the same one. */

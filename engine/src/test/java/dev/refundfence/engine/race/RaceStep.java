@@ -3,9 +3,9 @@ package dev.refundfence.engine.race;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.ResultCode;
 import dev.refundfence.engine.StoreFixture;
-import dev.refundfence.engine.fence.FencedCalls;
-import dev.refundfence.engine.fence.rules.Decision;
-import dev.refundfence.engine.fence.rules.Decision.Explanation;
+import dev.refundfence.engine.evidence.StoreOutcome;
+import dev.refundfence.engine.refund.rules.Decision;
+import dev.refundfence.engine.refund.rules.Decision.Explanation;
 import dev.refundfence.engine.review.rules.ResolutionResult;
 import dev.refundfence.engine.schema.tables.records.RefundAttemptsRecord;
 import dev.refundfence.provider.ProviderOutcome;
@@ -72,7 +72,7 @@ enum RaceStep {
         };
     }
 
-    private static FencedCalls.StoreOutcome observe(StoreFixture store, RefundAttemptsRecord call) {
+    private static StoreOutcome observe(StoreFixture store, RefundAttemptsRecord call) {
         Fence fence = RaceScene.fence(call);
         NextAction kind = RaceScene.kind(call);
         ProviderOutcome outcome = kind == NextAction.SEND ? StoreFixture.succeeded(fence) : new NotFound("by key");

@@ -1,6 +1,4 @@
 package dev.refundfence.engine.recovery;
-import dev.refundfence.engine.types.Policy;
-import dev.refundfence.engine.Engine;
 
 import static dev.refundfence.engine.recovery.RecoveryFixture.ANN;
 import static dev.refundfence.engine.types.RecoveryCause.COMMIT_MISSING;
@@ -13,7 +11,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.LossyDataSource;
 import dev.refundfence.engine.StoreFixture;
-import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.recovery.DataLossDetector.WorkflowResult;
 import dev.refundfence.engine.types.RecoveryCause;
 import dev.refundfence.refund.ClaimResult;

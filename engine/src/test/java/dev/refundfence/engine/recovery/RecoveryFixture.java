@@ -2,11 +2,11 @@ package dev.refundfence.engine.recovery;
 
 import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.StoreFixture;
-import dev.refundfence.engine.calls.ScriptedGateway;
-import dev.refundfence.engine.calls.Worker;
 import dev.refundfence.engine.dispatch.ProviderControls;
 import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.AuditInfo;
 import dev.refundfence.engine.review.ReviewFixture;
+import dev.refundfence.engine.worker.ScriptedGateway;
+import dev.refundfence.engine.worker.Worker;
 import dev.refundfence.refund.ClaimResult;
 import dev.refundfence.refund.RefundState;
 

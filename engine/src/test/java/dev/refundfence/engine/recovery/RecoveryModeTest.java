@@ -10,7 +10,6 @@ import dev.refundfence.engine.ResultCode;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.db.RecoveryModeException;
 import dev.refundfence.engine.dispatch.Admissions;
-import dev.refundfence.engine.dispatch.PermitBalances;
 import dev.refundfence.engine.dispatch.ProviderControls;
 import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.AuditInfo;
 import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.Change;
@@ -90,8 +89,7 @@ class RecoveryModeTest {
 
         recovery.start(ANN);
 
-        assertThat(StoreFixture.started(store.engine).admissions
-                        .admitDueWork())
+        assertThat(StoreFixture.started(store.engine).admissions.admitDueWork())
                 .map(work -> ((Admissions.AdmittedRefund) work).jobId())
                 .containsExactly(unanswered);
     }

@@ -9,7 +9,6 @@ import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.Reports;
 import dev.refundfence.engine.StoreFixture;
-import dev.refundfence.engine.intake.DailyLimits;
 import dev.refundfence.engine.intake.RefundIntake;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.refund.IntakeResult;

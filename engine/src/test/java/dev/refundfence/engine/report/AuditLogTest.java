@@ -21,7 +21,6 @@ import dev.refundfence.engine.report.AuditLog.Entry;
 import dev.refundfence.engine.report.AuditLog.Filter;
 import dev.refundfence.engine.review.Approver;
 import dev.refundfence.engine.review.ReviewFixture;
-import dev.refundfence.engine.review.Reviews;
 import dev.refundfence.engine.review.rules.Proposal;
 import dev.refundfence.engine.review.rules.Proposal.Details;
 import dev.refundfence.engine.settlement.SettlementFile;
@@ -56,10 +55,10 @@ class AuditLogTest {
         changeControls();
         dismissOrphans();
         redriveTwice(review.jobId());
-        store.engine.workList
-                .markHandled(List.of(store.returned(store.closedAsSucceeded().jobId())), "cy", "told her");
-        store.engine.operatorActions
-                .record(new OperatorActions.Action("bob", OperatorActions.Kind.LOG_IN, null, null, null));
+        store.engine.workList.markHandled(
+                List.of(store.returned(store.closedAsSucceeded().jobId())), "cy", "told her");
+        store.engine.operatorActions.record(
+                new OperatorActions.Action("bob", OperatorActions.Kind.LOG_IN, null, null, null));
         Recovery recovery = store.engine.recovery;
         recovery.start(new AuditInfo("bob", "planned move"));
         recovery.endWithNothingLost(new AuditInfo("bob", "moved"));

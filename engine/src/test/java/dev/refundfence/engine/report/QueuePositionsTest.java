@@ -1,6 +1,4 @@
 package dev.refundfence.engine.report;
-import dev.refundfence.engine.types.Policy;
-import dev.refundfence.engine.Engine;
 
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -8,14 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
+import dev.refundfence.engine.Engine;
 import dev.refundfence.engine.Rows;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.Databases;
-import dev.refundfence.engine.db.Transactions;
-import dev.refundfence.engine.dispatch.ProviderControls;
 import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl;
 import dev.refundfence.engine.report.QueuePositions.QueuePosition;
+import dev.refundfence.engine.types.Policy;
 import java.time.Instant;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -96,7 +94,6 @@ class QueuePositionsTest {
     }
 
     private static QueuePosition place(Engine engine, RefundKey key) {
-        return engine.queuePositions
-                .find(engine.refundQueries.find(key).refund());
+        return engine.queuePositions.find(engine.refundQueries.find(key).refund());
     }
 }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.core.Caller;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.db.PageCursor;
-import dev.refundfence.engine.fence.MetadataIndex;
+import dev.refundfence.engine.refund.MetadataIndex;
 import dev.refundfence.engine.report.RefundFilter.Ids;
 import dev.refundfence.refund.RefundState;
 import java.math.BigInteger;

@@ -1,20 +1,19 @@
 package dev.refundfence.engine.report;
-import dev.refundfence.engine.calls.ScriptedGateway;
-import dev.refundfence.engine.types.Policy;
-import dev.refundfence.engine.Engine;
 
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.core.NextAction;
+import dev.refundfence.engine.Engine;
 import dev.refundfence.engine.Rows;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.db.Databases;
-import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.AuditInfo;
 import dev.refundfence.engine.dispatch.StallCause;
 import dev.refundfence.engine.report.Stalls.Stall;
+import dev.refundfence.engine.types.Policy;
+import dev.refundfence.engine.worker.ScriptedGateway;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.Fence;
@@ -32,7 +31,7 @@ class StallsTest {
 
     private final StoreFixture store = StoreFixture.shared();
     private boolean isTemporalReachable = true;
-private Stalls stalls = stallsFor(StoreFixture.ACCOUNT);
+    private Stalls stalls = stallsFor(StoreFixture.ACCOUNT);
 
     @AfterEach
     void close() {
@@ -186,7 +185,8 @@ private Stalls stalls = stallsFor(StoreFixture.ACCOUNT);
             Rows counters = new Rows(Engine.transactions(one, Policy.DEFAULT));
             long before = counters.rowsRead();
 
-            assertThat(StoreFixture.started(StoreFixture.engineOn(one)).stalls
+            assertThat(StoreFixture.started(StoreFixture.engineOn(one))
+                            .stalls
                             .check()
                             .stalls())
                     .extracting(Stall::cause)
@@ -216,8 +216,10 @@ private Stalls stalls = stallsFor(StoreFixture.ACCOUNT);
         store.callAndWrite(store.claimed(refund), kind, outcome);
     }
 
-private Stalls stallsFor(String account) {
-var ledger = new ScriptedGateway(StoreFixture.CONTRACT, account);
-return StoreFixture.started(store.engine(ledger, settings -> settings.isTemporalReachable(() -> isTemporalReachable))).stalls;
-}
+    private Stalls stallsFor(String account) {
+        var ledger = new ScriptedGateway(StoreFixture.CONTRACT, account);
+        return StoreFixture.started(
+                        store.engine(ledger, settings -> settings.isTemporalReachable(() -> isTemporalReachable)))
+                .stalls;
+    }
 }

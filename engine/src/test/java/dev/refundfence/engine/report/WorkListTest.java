@@ -7,11 +7,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.engine.ExpectedVersion;
 import dev.refundfence.engine.StoreFixture;
-import dev.refundfence.engine.fence.LockedRefund;
-import dev.refundfence.engine.fence.UnclaimedRefund;
+import dev.refundfence.engine.refund.LockedRefund;
+import dev.refundfence.engine.refund.UnclaimedRefund;
 import dev.refundfence.engine.review.ProposalDetails;
 import dev.refundfence.engine.review.ReviewFixture;
-import dev.refundfence.engine.review.Reviews;
 import dev.refundfence.engine.review.Reviews.OpenReview;
 import dev.refundfence.engine.review.rules.OtherRefundTotals;
 import dev.refundfence.engine.review.rules.Proposal.Details;
@@ -78,8 +77,7 @@ class WorkListTest {
         assertThat(work.markHandled(ids, "ann", "wrote to her")).isOne();
         assertThat(work.markHandled(ids, "bob", "me too")).isZero();
         assertThat(work.totals()).isEmpty();
-        assertThat(store.engine.auditLog
-                        .page(new AuditLog.Filter(null, "handle_return", null, null, null), null, 10))
+        assertThat(store.engine.auditLog.page(new AuditLog.Filter(null, "handle_return", null, null, null), null, 10))
                 .extracting(AuditLog.Entry::operator)
                 .containsExactly("ann");
     }
@@ -130,7 +128,8 @@ class WorkListTest {
     private List<OpenReview> begunBy(String operator, List<OpenReview> items) {
         return items.stream()
                 .filter(item -> item.awaitingApproval() != null)
-                .filter(item -> store.engine.reviews
+                .filter(item -> store.engine
+                        .reviews
                         .proposals(List.of(item.awaitingApproval()))
                         .getFirst()
                         .proposedBy()

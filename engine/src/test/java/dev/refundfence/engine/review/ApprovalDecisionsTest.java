@@ -8,7 +8,6 @@ import dev.refundfence.engine.Blocked;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.db.PausePoint;
 import dev.refundfence.engine.db.Paused;
-import dev.refundfence.engine.intake.DailyLimits;
 import dev.refundfence.engine.review.rules.Proposal.Details;
 import dev.refundfence.engine.review.rules.ReviewState;
 import dev.refundfence.engine.types.Requester;

@@ -1,5 +1,4 @@
 package dev.refundfence.engine.review;
-import dev.refundfence.engine.Engine;
 
 import static dev.refundfence.engine.schema.Tables.OPERATOR_ACTIONS;
 import static dev.refundfence.engine.schema.Tables.OUTBOX_EVENTS;
@@ -14,14 +13,12 @@ import dev.refundfence.core.NextAction;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.Blocked;
 import dev.refundfence.engine.Concurrently;
+import dev.refundfence.engine.Engine;
 import dev.refundfence.engine.ResultCode;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.db.PausePoint;
 import dev.refundfence.engine.db.Paused;
-import dev.refundfence.engine.intake.DailyLimits;
 import dev.refundfence.engine.intake.RefundIntake;
-import dev.refundfence.engine.report.BacklogCounts;
-import dev.refundfence.engine.report.WorkList;
 import dev.refundfence.engine.review.rules.OtherRefundTotals;
 import dev.refundfence.engine.review.rules.ResolutionResult;
 import dev.refundfence.engine.review.rules.ReviewState;
@@ -55,7 +52,8 @@ class ApprovalsTest {
     @AutoClose
     private final StoreFixture store = StoreFixture.shared();
 
-    private final RefundIntake intake = store.engine(StoreFixture.POLICY.withApprovalAbove(Map.of("EUR", 1_000L))).refundIntake;
+    private final RefundIntake intake =
+            store.engine(StoreFixture.POLICY.withApprovalAbove(Map.of("EUR", 1_000L))).refundIntake;
     private final Approver approvals = new Approver(store.engine);
     private final long job = accepted(new Money(1_500, "EUR"), "ann");
     private final RefundKey key = store.rows.key(job);
@@ -107,8 +105,7 @@ class ApprovalsTest {
 
     @Test
     void rejecting_a_refund_frees_its_amount_for_a_new_request() {
-        RefundIntake limited =
-                withDailyLimit(10_000).refundIntake;
+        RefundIntake limited = withDailyLimit(10_000).refundIntake;
         String payment = store.payment();
         ValidRefundRequest whole = StoreFixture.request(payment, 10_000);
         ValidRefundRequest ofCaller = StoreFixture.request(payment, 10_000);
@@ -134,16 +131,14 @@ class ApprovalsTest {
 
     @Test
     void refund_requested_by_an_operator_counts_toward_the_daily_limit_once_approved() {
-        assertThat(new Approver(withDailyLimit(1_499)).approve(shown, "bob"))
-                .isEqualTo("DAILY_LIMIT_EXCEEDED");
+        assertThat(new Approver(withDailyLimit(1_499)).approve(shown, "bob")).isEqualTo("DAILY_LIMIT_EXCEEDED");
         assertThat(store.claim(job).result()).isEqualTo(Status.HELD);
 
         Approver limited = new Approver(withDailyLimit(2_000));
         assertThat(limited.approve(shown, "bob")).isEqualTo("applied");
         assertThat(limited.approve(shown, "bob")).isEqualTo("repeated");
 
-        RefundIntake ofCaller =
-                withDailyLimit(2_000).refundIntake;
+        RefundIntake ofCaller = withDailyLimit(2_000).refundIntake;
         assertThat(Stream.of(501, 500)
                         .map(minor -> brief(ofCaller.accept(StoreFixture.request(store.payment(), minor)))))
                 .containsExactly("daily_limit_exceeded", "Accepted");
@@ -153,13 +148,12 @@ class ApprovalsTest {
     void refund_requested_by_a_caller_can_be_approved_even_if_the_daily_limit_is_reached() {
         RefundKey large = store.rows.key(accepted(new Money(1_500, "EUR"), null));
 
-        assertThat(new Approver(withDailyLimit(1))
-                        .approve(approvals.look(large), "bob"))
+        assertThat(new Approver(withDailyLimit(1)).approve(approvals.look(large), "bob"))
                 .isEqualTo("applied");
     }
 
     private Engine withDailyLimit(long minor) {
-return store.engine(StoreFixture.POLICY.withDailyLimits(Map.of("shop", Map.of("EUR", minor))));
+        return store.engine(StoreFixture.POLICY.withDailyLimits(Map.of("shop", Map.of("EUR", minor))));
     }
 
     @Test
@@ -331,8 +325,7 @@ return store.engine(StoreFixture.POLICY.withDailyLimits(Map.of("shop", Map.of("E
 
     @Test
     void refund_preview_predicts_result_of_real_request_and_stores_nothing() {
-        RefundIntake limited =
-                withDailyLimit(12_000).refundIntake;
+        RefundIntake limited = withDailyLimit(12_000).refundIntake;
         String first = store.payment();
         String second = store.payment();
         String disputed = store.payment();

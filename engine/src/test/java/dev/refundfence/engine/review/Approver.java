@@ -1,15 +1,10 @@
 package dev.refundfence.engine.review;
-import dev.refundfence.engine.Engine;
 
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.engine.StoreFixture;
-import dev.refundfence.engine.db.Transactions;
-import dev.refundfence.engine.intake.DailyLimits;
+import dev.refundfence.engine.Engine;
 import dev.refundfence.engine.review.rules.ResolutionResult;
 import dev.refundfence.engine.review.rules.ReviewState;
 import dev.refundfence.engine.review.rules.Subject;
-import dev.refundfence.provider.PaymentRead;
-import java.util.Map;
 
 /** Decides refunds that are held for approval. Each answer is a word: {@code applied}, {@code repeated}, {@code rejected} or the obstacle. */
 public final class Approver {
@@ -17,8 +12,8 @@ public final class Approver {
     private final Resolutions resolutions;
 
     public Approver(Engine engine) {
-resolutions = engine.resolutions;
-}
+        resolutions = engine.resolutions;
+    }
 
     /** What an approver is shown now. */
     public ReviewState look(RefundKey key) {

@@ -67,8 +67,7 @@ class MovePaymentTest {
         assertThat(store.disputes.reportLoss(SHOP, payment, "dp-1", null, false))
                 .isEmpty();
         assertThat(desk.reasons()).isEmpty();
-        assertThat(store.engine.auditLog
-                        .page(new AuditLog.Filter(null, "move_payment", null, null, null), null, 10))
+        assertThat(store.engine.auditLog.page(new AuditLog.Filter(null, "move_payment", null, null, null), null, 10))
                 .extracting(entry -> entry.operator() + " " + entry.paymentId() + " " + entry.detail())
                 .containsExactly("bob " + payment + " shop → outlet");
     }

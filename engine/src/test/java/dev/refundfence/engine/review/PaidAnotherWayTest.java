@@ -11,7 +11,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.StoreFixture;
-import dev.refundfence.engine.report.BacklogCounts;
 import dev.refundfence.engine.review.rules.Proposal.Details;
 import dev.refundfence.engine.review.rules.ResolutionResult.Applied;
 import dev.refundfence.engine.review.rules.ResolutionResult.Obstacle;

@@ -1,5 +1,4 @@
 package dev.refundfence.engine.review;
-import dev.refundfence.engine.calls.Providers;
 
 import static dev.refundfence.engine.review.ReviewFixture.obstacle;
 import static dev.refundfence.engine.schema.Tables.REVIEW_RESOLUTIONS;
@@ -21,8 +20,7 @@ import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.db.PausePoint;
 import dev.refundfence.engine.db.Paused;
-import dev.refundfence.engine.fence.rules.Decision;
-import dev.refundfence.engine.intake.DailyLimits;
+import dev.refundfence.engine.refund.rules.Decision;
 import dev.refundfence.engine.review.Resolutions.DecisionMode;
 import dev.refundfence.engine.review.Reviews.OpenReview;
 import dev.refundfence.engine.review.rules.Proposal;
@@ -35,7 +33,7 @@ import dev.refundfence.engine.review.rules.ResolutionResult.ProposalRejected;
 import dev.refundfence.engine.review.rules.Subject;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.types.Resolution;
-import dev.refundfence.provider.PaymentRead;
+import dev.refundfence.engine.worker.Providers;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ReviewReason;

@@ -8,10 +8,8 @@ import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.Reports;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.books.Payment;
-import dev.refundfence.engine.fence.rules.CallResult;
-import dev.refundfence.engine.inbox.EvidenceInbox;
+import dev.refundfence.engine.refund.rules.CallResult;
 import dev.refundfence.engine.report.ConsistencyCheck;
-import dev.refundfence.engine.report.WorkList;
 import dev.refundfence.engine.review.Resolutions.DecisionMode;
 import dev.refundfence.engine.review.Reviews.OpenReview;
 import dev.refundfence.engine.review.rules.Proposal;
@@ -84,8 +82,7 @@ public record ReviewFixture(StoreFixture store) {
                 send -> new Mismatch("amount"),
                 new Response(status.word(), refund.amount(), "{}"),
                 refund);
-        store.engine.evidenceInbox
-                .store(Reports.webhooks(StoreFixture.LEDGER, StoreFixture.ACCOUNT, true), event);
+        store.engine.evidenceInbox.store(Reports.webhooks(StoreFixture.LEDGER, StoreFixture.ACCOUNT, true), event);
         store.callAndWrite(store.claimed(job), NextAction.RECONCILE, new Mismatch("amount"));
         return job;
     }
@@ -137,8 +134,7 @@ public record ReviewFixture(StoreFixture store) {
                 send -> refund.outcome(),
                 new Response("succeeded", amount, "{}"),
                 refund);
-        store.engine.evidenceInbox
-                .store(Reports.webhooks(StoreFixture.LEDGER, StoreFixture.ACCOUNT, proof), event);
+        store.engine.evidenceInbox.store(Reports.webhooks(StoreFixture.LEDGER, StoreFixture.ACCOUNT, proof), event);
     }
 
     public ReviewState standing(String payment) {

@@ -14,8 +14,7 @@ import dev.refundfence.engine.ExpectedVersion;
 import dev.refundfence.engine.Reports;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.db.PageCursor;
-import dev.refundfence.engine.inbox.EvidenceInbox;
-import dev.refundfence.engine.inbox.EvidenceInbox.InboxResult;
+import dev.refundfence.engine.evidence.EvidenceInbox.InboxResult;
 import dev.refundfence.engine.report.RefundDetails;
 import dev.refundfence.engine.report.RefundQueries;
 import dev.refundfence.engine.report.WorkList;
@@ -235,8 +234,8 @@ class ReviewsTest {
                 new ProviderEvent.RefundRef("not-ours", null),
                 send -> new Succeeded("never asked"),
                 new Response("OK", null, words));
-        InboxResult.Unmatched told = (InboxResult.Unmatched) store.engine.evidenceInbox
-                .store(Reports.webhooks(StoreFixture.LEDGER, StoreFixture.ACCOUNT, false), event);
+        InboxResult.Unmatched told = (InboxResult.Unmatched) store.engine.evidenceInbox.store(
+                Reports.webhooks(StoreFixture.LEDGER, StoreFixture.ACCOUNT, false), event);
         assertThat(reviews.orphans(told.observationId() - 1, 10).items())
                 .singleElement()
                 .satisfies(orphan -> {

@@ -8,8 +8,6 @@ import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.ExpectedVersion;
 import dev.refundfence.engine.StoreFixture;
-import dev.refundfence.engine.fence.FencedCalls;
-import dev.refundfence.engine.intake.DailyLimits;
 import dev.refundfence.engine.review.Resolutions.DecisionMode;
 import dev.refundfence.engine.review.rules.Proposal.Details;
 import dev.refundfence.engine.review.rules.ResolutionResult;
@@ -17,11 +15,11 @@ import dev.refundfence.engine.review.rules.ResolutionResult.AwaitingApproval;
 import dev.refundfence.engine.review.rules.ResolutionResult.Obstacle;
 import dev.refundfence.engine.types.BeginCallResult;
 import dev.refundfence.engine.types.Resolution;
+import dev.refundfence.engine.worker.FencedCalls;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.stripe.StripeContract;
 import dev.refundfence.refund.Fence;
-import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -35,8 +33,7 @@ class SendAgainTest {
     @AutoClose
     private final StoreFixture store = StoreFixture.shared();
 
-    private final FencedCalls calls =
-            store.engine(CONTRACT).fencedCalls;
+    private final FencedCalls calls = store.engine(CONTRACT).fencedCalls;
 
     private ResolutionResult sendAgain(ExpectedVersion review, ProviderContract contract) {
         return decide(review, SEND_AGAIN, contract);

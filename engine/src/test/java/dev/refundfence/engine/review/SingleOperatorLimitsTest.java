@@ -1,7 +1,4 @@
 package dev.refundfence.engine.review;
-import dev.refundfence.engine.calls.ScriptedGateway;
-import dev.refundfence.engine.types.Policy;
-import dev.refundfence.engine.Engine;
 
 import static dev.refundfence.engine.schema.Tables.OPERATOR_ACTIONS;
 import static dev.refundfence.engine.types.Resolution.ACCEPT_DIFFERENCE;
@@ -18,22 +15,21 @@ import dev.refundfence.core.Caller;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.Blocked;
+import dev.refundfence.engine.Engine;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.books.Disputes;
 import dev.refundfence.engine.db.PausePoint;
 import dev.refundfence.engine.db.Paused;
-import dev.refundfence.engine.db.Transactions;
-import dev.refundfence.engine.intake.DailyLimits;
 import dev.refundfence.engine.intake.RefundIntake;
-import dev.refundfence.engine.intake.SingleOperatorLimits;
-import dev.refundfence.engine.intake.WorkflowStart;
 import dev.refundfence.engine.review.Resolutions.DecisionMode;
 import dev.refundfence.engine.review.rules.Proposal;
 import dev.refundfence.engine.review.rules.Proposal.Details;
 import dev.refundfence.engine.review.rules.ResolutionResult;
 import dev.refundfence.engine.review.rules.Subject;
+import dev.refundfence.engine.types.Policy;
 import dev.refundfence.engine.types.Requester;
 import dev.refundfence.engine.types.Resolution;
+import dev.refundfence.engine.worker.ScriptedGateway;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract;
@@ -61,8 +57,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("mariadb")
 class SingleOperatorLimitsTest {
 
-    private static final Policy LIMITS = Policy.DEFAULT.withAloneLimits(Map.of("EUR", 5_000L, "USD", 1_000L), Map.of("EUR", 12_000L, "USD", 1_000L));
-    
+    private static final Policy LIMITS =
+            Policy.DEFAULT.withAloneLimits(Map.of("EUR", 5_000L, "USD", 1_000L), Map.of("EUR", 12_000L, "USD", 1_000L));
+
     private static final String ALONE = "alone";
     private static final String WAITS = "waits";
 
@@ -71,8 +68,8 @@ class SingleOperatorLimitsTest {
 
     private final ReviewFixture desk = new ReviewFixture(store);
     private final Engine engine = engine(new ScriptedGateway());
-private final RefundIntake intake = engine.refundIntake;
-private final Resolutions resolutions = engine.resolutions;
+    private final RefundIntake intake = engine.refundIntake;
+    private final Resolutions resolutions = engine.resolutions;
     private final String payment = store.payment();
 
     @BeforeEach
@@ -83,10 +80,10 @@ private final Resolutions resolutions = engine.resolutions;
                         sql -> sql.fetchValue(DSL.field("UTC_TIME() < '23:59:40'", Boolean.class))));
     }
 
-private Engine engine(ScriptedGateway ledger) {
-var staff = StoreFixture.staff(Map.of("ann", Set.of(OperatorPermissions.Role.REVIEWER)));
-return store.engine(ledger, settings -> settings.policy(LIMITS).operatorRoles(staff));
-}
+    private Engine engine(ScriptedGateway ledger) {
+        var staff = StoreFixture.staff(Map.of("ann", Set.of(OperatorPermissions.Role.REVIEWER)));
+        return store.engine(ledger, settings -> settings.policy(LIMITS).operatorRoles(staff));
+    }
 
     @Test
     void operator_can_refund_a_small_amount_without_approval() {
@@ -189,11 +186,14 @@ return store.engine(ledger, settings -> settings.policy(LIMITS).operatorRoles(st
     void manual_payout_needs_approval_if_the_provider_shows_too_little_left_to_refund(
             long capturedMinor, String expected) {
         List<Long> balancesDuringRead = new ArrayList<>();
-        var ledger = new ScriptedGateway(StoreFixture.CONTRACT.with(new ProviderContract.Capabilities(false, true, Map.of(), true))).onPaymentRead(query -> {balancesDuringRead.add(desk.refundable(payment));
+        var ledger = new ScriptedGateway(
+                        StoreFixture.CONTRACT.with(new ProviderContract.Capabilities(false, true, Map.of(), true)))
+                .onPaymentRead(query -> {
+                    balancesDuringRead.add(desk.refundable(payment));
                     return new PaymentRead.Described(
                             new Money(capturedMinor, "EUR"), null, false, PaymentRead.RefundCoverage.EXPLAINED);
                 });
-Resolutions reading = engine(ledger).resolutions;
+        Resolutions reading = engine(ledger).resolutions;
 
         assertThat(outcome(reading.propose(transfer(payment, 4_000), DecisionMode.SINGLE)))
                 .isEqualTo(expected);
@@ -225,7 +225,10 @@ Resolutions reading = engine(ledger).resolutions;
         refund(store.payment(), 5_000);
         ValidRefundRequest here = seen(payment, 4_000);
         ValidRefundRequest there = seen(store.payment(), 4_000);
-        RefundIntake otherInstance = StoreFixture.builder(store.pool, new ScriptedGateway()).policy(LIMITS).build().refundIntake;
+        RefundIntake otherInstance = StoreFixture.builder(store.pool, new ScriptedGateway())
+                .policy(LIMITS)
+                .build()
+                .refundIntake;
 
         try (var first =
                 Paused.at(PausePoint.BEFORE_COMMIT, () -> intake.accept(here, new Requester.Operator("ann")))) {

@@ -8,7 +8,6 @@ import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.Concurrently;
 import dev.refundfence.engine.Reports;
 import dev.refundfence.engine.StoreFixture;
-import dev.refundfence.engine.review.Reviews;
 import dev.refundfence.engine.review.rules.Proposal;
 import dev.refundfence.engine.review.rules.ResolutionResult;
 import dev.refundfence.engine.review.rules.ResolutionResult.Obstacle;
@@ -254,10 +253,9 @@ class ExternalRefundsTest {
     }
 
     private long orphans() {
-        return store.engine.reviews
-                .orphans(0, 100).items().stream()
-                        .filter(orphan -> orphan.account().equals(provider.name))
-                        .count();
+        return store.engine.reviews.orphans(0, 100).items().stream()
+                .filter(orphan -> orphan.account().equals(provider.name))
+                .count();
     }
 
     private static Obstacle obstacle(ResolutionResult answer) {

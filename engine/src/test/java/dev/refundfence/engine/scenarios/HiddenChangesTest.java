@@ -3,7 +3,7 @@ package dev.refundfence.engine.scenarios;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.engine.StoreFixture;
-import dev.refundfence.engine.inbox.OutflowLookups;
+import dev.refundfence.engine.evidence.OutflowLookups;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ReportedRefund;

@@ -1,22 +1,16 @@
 package dev.refundfence.engine.scenarios;
-import dev.refundfence.engine.Engine;
 
 import static dev.refundfence.engine.StoreFixture.LEDGER;
-import static dev.refundfence.engine.fence.Claims.RateLimiter.UNLIMITED;
+import static dev.refundfence.engine.dispatch.RateLimiter.UNLIMITED;
 import static dev.refundfence.fake.FakeProvider.Fault.RESPONSE_IS_LOST;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
+import dev.refundfence.engine.Engine;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.books.Payment;
-import dev.refundfence.engine.calls.ProviderCall;
-import dev.refundfence.engine.calls.Providers;
 import dev.refundfence.engine.dispatch.ProviderControls;
-import dev.refundfence.engine.fence.Claims;
-import dev.refundfence.engine.fence.ClosingSteps;
-import dev.refundfence.engine.fence.FencedCalls;
-import dev.refundfence.engine.fence.LowBalances;
-import dev.refundfence.engine.inbox.EvidenceInbox;
+import dev.refundfence.engine.worker.ClosingSteps;
 import dev.refundfence.fake.FakeProvider;
 import dev.refundfence.fake.FakeProvider.Fault;
 import dev.refundfence.provider.ProviderGateway;
@@ -27,7 +21,6 @@ import dev.refundfence.refund.ClaimResult;
 import dev.refundfence.refund.RefundState;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
@@ -115,7 +108,7 @@ class LostDeclineTest {
     /** Makes a call every ten minutes until the refund is closed or in review. */
     private void work() {
         Engine engine = store.engine(gateway, settings -> settings.lease(Duration.ofHours(1)));
-for (int round = 0;
+        for (int round = 0;
                 round < MOST_CLAIMS && store.rows.job(job).getState().equals(RefundState.READY);
                 round++) {
             store.rows.advanceTime(job, "10 MINUTE");
@@ -127,8 +120,8 @@ for (int round = 0;
 
     private void topUp() {
         stripe.topUp(payment);
-        store.engine.providerControls
-                .reportTopUp(LEDGER, new ProviderControls.ProviderControl.AuditInfo("ann", "transfer 7"));
+        store.engine.providerControls.reportTopUp(
+                LEDGER, new ProviderControls.ProviderControl.AuditInfo("ann", "transfer 7"));
         assertThat(store.engine.lowBalances.releaseToppedUp(10)).containsExactly(job);
     }
 

@@ -1,38 +1,29 @@
 package dev.refundfence.engine.scenarios;
-import dev.refundfence.engine.Engine;
 
 import static dev.refundfence.engine.StoreFixture.LEDGER;
 import static dev.refundfence.engine.StoreFixture.SHOP;
-import static dev.refundfence.engine.fence.Claims.RateLimiter.UNLIMITED;
+import static dev.refundfence.engine.dispatch.RateLimiter.UNLIMITED;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.core.RefundKey;
+import dev.refundfence.engine.Engine;
 import dev.refundfence.engine.Reports;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.books.Origin;
 import dev.refundfence.engine.books.Payment;
 import dev.refundfence.engine.books.Payments.StoredPayment;
-import dev.refundfence.engine.calls.OutflowCalls;
-import dev.refundfence.engine.calls.PaymentReader;
-import dev.refundfence.engine.calls.ProviderCall;
-import dev.refundfence.engine.calls.Providers;
-import dev.refundfence.engine.calls.WithoutTemporal;
 import dev.refundfence.engine.db.Transactions;
-import dev.refundfence.engine.dispatch.ProviderControls;
-import dev.refundfence.engine.fence.Claims;
-import dev.refundfence.engine.fence.ClosingSteps;
-import dev.refundfence.engine.fence.FencedCalls;
-import dev.refundfence.engine.inbox.DisputeInbox;
-import dev.refundfence.engine.inbox.EvidenceInbox;
-import dev.refundfence.engine.inbox.OutflowLookups;
-import dev.refundfence.engine.intake.DailyLimits;
-import dev.refundfence.engine.intake.PaymentIntake;
+import dev.refundfence.engine.evidence.EvidenceInbox;
+import dev.refundfence.engine.evidence.OutflowLookups;
 import dev.refundfence.engine.review.Approver;
 import dev.refundfence.engine.review.Resolutions;
 import dev.refundfence.engine.review.rules.Proposal;
 import dev.refundfence.engine.review.rules.ResolutionResult;
 import dev.refundfence.engine.types.Requester;
 import dev.refundfence.engine.types.Resolution;
+import dev.refundfence.engine.worker.ClosingSteps;
+import dev.refundfence.engine.worker.OutflowCalls;
+import dev.refundfence.engine.worker.WithoutTemporal;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ReportedRefund;
@@ -42,7 +33,6 @@ import dev.refundfence.refund.IntakeResult;
 import dev.refundfence.refund.ValidRefundRequest;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.UUID;
 
 /** The real store and activities, for the one payment of 100.00 EUR at a {@link DashboardProvider}. */
@@ -50,7 +40,7 @@ final class OnePayment {
     static final long CAPTURED = 10_000;
 
     final Engine engine;
-final Transactions transactions;
+    final Transactions transactions;
     final EvidenceInbox inbox;
     final OutflowLookups lookups;
     final OutflowCalls outflowCalls;
@@ -58,23 +48,21 @@ final Transactions transactions;
 
     private final StoreFixture store;
     private final String name;
-    
 
     OnePayment(StoreFixture store, DashboardProvider provider) {
         this.store = store;
         name = provider.name;
         engine = store.engine(provider, settings -> settings.lease(Duration.ofHours(1)));
-transactions = engine.transactions;
-inbox = engine.evidenceInbox;
-lookups = engine.outflowLookups;
-outflowCalls = engine.outflowCalls;
-resolutions = engine.resolutions;
+        transactions = engine.transactions;
+        inbox = engine.evidenceInbox;
+        lookups = engine.outflowLookups;
+        outflowCalls = engine.outflowCalls;
+        resolutions = engine.resolutions;
     }
 
     OnePayment register() {
-        engine.paymentIntake
-                .register(new Payment(
-                        SHOP, name, new Payment.ProviderRef(LEDGER, name, name), new Money(CAPTURED, "EUR")));
+        engine.paymentIntake.register(
+                new Payment(SHOP, name, new Payment.ProviderRef(LEDGER, name, name), new Money(CAPTURED, "EUR")));
         return this;
     }
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.Concurrently;
 import dev.refundfence.engine.StoreFixture;
-import dev.refundfence.engine.inbox.OutflowLookups;
+import dev.refundfence.engine.evidence.OutflowLookups;
 import dev.refundfence.engine.review.ProposalDetails;
 import dev.refundfence.engine.review.ReviewFixture;
 import dev.refundfence.engine.scenarios.DashboardProvider.Form;

@@ -3,7 +3,6 @@ package dev.refundfence.engine.scenarios;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.engine.db.VisibleCallers;
-import dev.refundfence.engine.report.RefundSearch;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -29,9 +28,8 @@ class PaymentAliasTest extends PaymentWithAPast {
     }
 
     private static List<String> found(String text) {
-        return store.engine.refundSearch
-                .paymentsMatchingText(text).stream()
-                        .map(stored -> stored.payment().paymentId())
-                        .toList();
+        return store.engine.refundSearch.paymentsMatchingText(text).stream()
+                .map(stored -> stored.payment().paymentId())
+                .toList();
     }
 }

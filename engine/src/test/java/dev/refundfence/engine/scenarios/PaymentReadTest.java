@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.StoreFixture;
-import dev.refundfence.engine.dispatch.ProviderControls;
 import dev.refundfence.engine.review.rules.Proposal;
 import dev.refundfence.engine.scenarios.DashboardProvider.Form;
 import dev.refundfence.engine.types.Resolution;
@@ -180,9 +179,7 @@ class PaymentReadTest {
         answer = new PaymentRead.NoResponse(new NotSent(StopReason.CREDENTIALS_REJECTED, "needs Disputes", null));
 
         assertThat(turn(books.accept(3_000))).isEqualTo("ready");
-        assertThat(store.engine.providerControls
-                        .get(StoreFixture.LEDGER)
-                        .pauseReason())
+        assertThat(store.engine.providerControls.get(StoreFixture.LEDGER).pauseReason())
                 .isEqualTo("needs Disputes");
         assertThat(provider.refunds).isEmpty();
     }

@@ -10,7 +10,6 @@ import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.Reports;
 import dev.refundfence.engine.StoreFixture;
-import dev.refundfence.engine.calls.Providers;
 import dev.refundfence.engine.intake.RefundRequests;
 import dev.refundfence.engine.intake.RegistrationResult;
 import dev.refundfence.engine.intake.Registrations;

@@ -15,18 +15,14 @@ import dev.refundfence.engine.batch.BatchFixture;
 import dev.refundfence.engine.batch.BatchLine;
 import dev.refundfence.engine.batch.BatchUploads;
 import dev.refundfence.engine.db.RollingScan;
-import dev.refundfence.engine.fence.rules.CallResult;
-import dev.refundfence.engine.inbox.EvidenceInbox;
+import dev.refundfence.engine.refund.rules.CallResult;
 import dev.refundfence.engine.report.AuditLog;
 import dev.refundfence.engine.report.ConsistencyCheck;
 import dev.refundfence.engine.report.PersonalDataEraser;
 import dev.refundfence.engine.report.PersonalDataEraser.ErasureResult;
 import dev.refundfence.engine.report.RefundFilter;
-import dev.refundfence.engine.report.RefundSearch;
-import dev.refundfence.engine.report.WorkList;
 import dev.refundfence.engine.review.Approver;
 import dev.refundfence.engine.review.ReviewFixture;
-import dev.refundfence.engine.review.Reviews;
 import dev.refundfence.engine.review.rules.Proposal;
 import dev.refundfence.engine.review.rules.Subject;
 import dev.refundfence.engine.schema.DefaultSchema;
@@ -79,7 +75,8 @@ class PersonalDataEraserTest {
     private final ReviewFixture desk = new ReviewFixture(store);
 
     /** With no retention period, so that every row has expired. */
-    private final PersonalDataEraser content = store.engineWith(settings -> settings.retention(Duration.ZERO)).personalDataEraser;
+    private final PersonalDataEraser content =
+            store.engineWith(settings -> settings.retention(Duration.ZERO)).personalDataEraser;
 
     @Test
     void erases_customer_name_from_every_table_and_leaves_other_data_unchanged() {
@@ -109,8 +106,7 @@ class PersonalDataEraserTest {
         assertThat(erase("no-such-payment")).isEqualTo(new ErasureResult.UnknownPayment());
 
         assertThat(store.rows.job(store.rows.jobId(other.key())).getReason()).isEqualTo(NAME);
-        assertThat(store.engine.auditLog
-                        .page(new AuditLog.Filter(null, "erase_payment", null, null, null), null, 10))
+        assertThat(store.engine.auditLog.page(new AuditLog.Filter(null, "erase_payment", null, null, null), null, 10))
                 .extracting(entry -> entry.operator() + " " + entry.paymentId() + " " + entry.reason())
                 .hasSize(2)
                 .containsOnly("bob " + erased.paymentId() + " ticket 4711");
@@ -127,7 +123,9 @@ class PersonalDataEraserTest {
                         + " digest, explained_by, reason, at) VALUES ('ledger', 'default', 're_1', 'unknown', '', 'ann', '"
                         + NAME + "', UTC_TIMESTAMP(6))");
 
-        assertThat(store.engineWith(settings -> settings.retention(Duration.ofDays(1))).personalDataEraser.eraseNextExpired())
+        assertThat(store.engineWith(settings -> settings.retention(Duration.ofDays(1)))
+                        .personalDataEraser
+                        .eraseNextExpired())
                 .isZero();
         assertThat(columnsWithTheName()).contains("batches.note", "settlement_explanations.reason");
 
@@ -153,10 +151,14 @@ class PersonalDataEraserTest {
 
     private List<String> keysFoundByName() {
         var byName = new RefundFilter(NAME, Set.of(), null, null, null, false, null, null, RefundFilter.Ids.ANY);
-        return store.engineWith(settings -> settings.searchableMetadata(List.of("customer"))).refundSearch
-                .page(byName, null, 10).items().stream()
-                        .map(found -> found.refund().operationKey())
-                        .toList();
+        return store
+                .engineWith(settings -> settings.searchableMetadata(List.of("customer")))
+                .refundSearch
+                .page(byName, null, 10)
+                .items()
+                .stream()
+                .map(found -> found.refund().operationKey())
+                .toList();
     }
 
     @Test
@@ -324,15 +326,14 @@ class PersonalDataEraserTest {
                 List.of("debit-" + refundedExternal),
                 new Money(500, "EUR"),
                 ReportedRefund.Status.SUCCEEDED);
-        store.engine.evidenceInbox
-                .store(
-                        Reports.webhooks(LEDGER, ACCOUNT, true),
-                        new ProviderEvent(
-                                "event-1",
-                                new ProviderEvent.RefundRef(null, "outside-1"),
-                                send -> outside.outcome(),
-                                new Response("succeeded", outside.amount(), NAME),
-                                outside));
+        store.engine.evidenceInbox.store(
+                Reports.webhooks(LEDGER, ACCOUNT, true),
+                new ProviderEvent(
+                        "event-1",
+                        new ProviderEvent.RefundRef(null, "outside-1"),
+                        send -> outside.outcome(),
+                        new Response("succeeded", outside.amount(), NAME),
+                        outside));
 
         String transferred = store.payment();
         var payment = new Subject.OfPayment(SHOP, transferred);

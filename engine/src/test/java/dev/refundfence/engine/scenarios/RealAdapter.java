@@ -1,23 +1,14 @@
 package dev.refundfence.engine.scenarios;
-import dev.refundfence.engine.Engine;
 
 import static dev.refundfence.engine.StoreFixture.SHOP;
-import static dev.refundfence.engine.fence.Claims.RateLimiter.UNLIMITED;
+import static dev.refundfence.engine.dispatch.RateLimiter.UNLIMITED;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
+import dev.refundfence.engine.Engine;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.books.Payment;
-import dev.refundfence.engine.calls.PaymentReader;
-import dev.refundfence.engine.calls.ProviderCall;
-import dev.refundfence.engine.calls.Providers;
-import dev.refundfence.engine.dispatch.ProviderControls;
-import dev.refundfence.engine.fence.Claims;
-import dev.refundfence.engine.fence.ClosingSteps;
-import dev.refundfence.engine.fence.FencedCalls;
-import dev.refundfence.engine.inbox.EvidenceInbox;
-import dev.refundfence.engine.intake.DailyLimits;
 import dev.refundfence.engine.intake.RefundIntake;
 import dev.refundfence.engine.review.Resolutions;
 import dev.refundfence.engine.review.rules.Proposal;
@@ -26,6 +17,8 @@ import dev.refundfence.engine.review.rules.ReviewState;
 import dev.refundfence.engine.review.rules.Subject;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.types.Resolution;
+import dev.refundfence.engine.worker.ClosingSteps;
+import dev.refundfence.engine.worker.Providers;
 import dev.refundfence.fake.FakeProvider;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderType;
@@ -56,8 +49,8 @@ final class RealAdapter {
         name = type.name();
         account = gateway.account();
         engine = store.engine(new Providers(Map.of(name, gateway)), builder -> builder.lease(Duration.ofHours(1)));
-intake = engine.refundIntake;
-resolutions = engine.resolutions;
+        intake = engine.refundIntake;
+        resolutions = engine.resolutions;
     }
 
     /** Registers 100.00 EUR under the provider's id. */

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.books.Payment;
-import dev.refundfence.engine.intake.PaymentIntake;
 import dev.refundfence.engine.review.Resolutions;
 import dev.refundfence.engine.review.rules.Proposal.Details;
 import dev.refundfence.engine.review.rules.ResolutionResult;
@@ -166,12 +165,8 @@ class RefundedInDashboardTest extends ReadablePayment {
         long job = books.accept(3_000);
         turn(job);
         String other = "other-" + provider.name;
-        books.engine.paymentIntake
-                .register(new Payment(
-                        StoreFixture.SHOP,
-                        other,
-                        new Payment.ProviderRef(StoreFixture.LEDGER, provider.name, other),
-                        THIRTY));
+        books.engine.paymentIntake.register(new Payment(
+                StoreFixture.SHOP, other, new Payment.ProviderRef(StoreFixture.LEDGER, provider.name, other), THIRTY));
         books.resolve(job, Resolution.CONFIRM_SUCCEEDED, Details.forConfirmSucceeded(other, null));
 
         var told = new ReportedRefund(other, List.of(other), new Money(2_000, "EUR"), Status.SUCCEEDED);

@@ -3,7 +3,6 @@ package dev.refundfence.engine.scenarios;
 import static dev.refundfence.refund.RejectionCode.BALANCE_CHANGED;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.engine.intake.Cancellations;
 import dev.refundfence.refund.CancellationResult;
 import dev.refundfence.refund.IntakeResult;
 import org.junit.jupiter.api.Tag;

@@ -5,8 +5,8 @@ import static dev.refundfence.engine.types.Resolution.SEND_WITHOUT_REVERSAL;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.engine.StoreFixture;
-import dev.refundfence.engine.fence.Holds;
-import dev.refundfence.engine.report.PersonalDataEraser;
+import dev.refundfence.engine.refund.Holds;
+import dev.refundfence.engine.refund.Jobs;
 import dev.refundfence.engine.review.rules.ResolutionResult;
 import dev.refundfence.engine.review.rules.ReviewState;
 import dev.refundfence.engine.types.Requester;
@@ -19,7 +19,6 @@ import dev.refundfence.refund.IntakeResult;
 import dev.refundfence.refund.RejectionCode;
 import dev.refundfence.refund.ValidRefundRequest;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -312,7 +311,7 @@ class SentFieldsTest {
     private static boolean lacksApproval(long job) {
         var row = store.rows.job(job);
         var paid = store.rows.paymentOf(job);
-        return store.transactions.read(sql -> Holds.lacksApproval(sql, row, paid));
+        return store.transactions.read(sql -> Holds.lacksApproval(sql, Jobs.toRefund(row), paid));
     }
 
     // Sending without the reversal

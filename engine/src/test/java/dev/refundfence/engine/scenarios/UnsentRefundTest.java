@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.StoreFixture;
-import dev.refundfence.engine.calls.ScriptedGateway;
-import dev.refundfence.engine.calls.Worker;
+import dev.refundfence.engine.worker.ScriptedGateway;
+import dev.refundfence.engine.worker.Worker;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.provider.ProviderOutcome.Unknown;
 import dev.refundfence.provider.Response;

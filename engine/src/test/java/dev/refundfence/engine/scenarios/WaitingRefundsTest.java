@@ -7,7 +7,6 @@ import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.books.Origin;
 import dev.refundfence.engine.books.rules.Backoff;
-import dev.refundfence.engine.report.WorkList;
 import dev.refundfence.engine.review.Resolutions;
 import dev.refundfence.engine.review.rules.Proposal;
 import dev.refundfence.engine.review.rules.ResolutionResult;

@@ -10,7 +10,6 @@ import dev.refundfence.engine.books.Payment;
 import dev.refundfence.engine.review.rules.Proposal.Details;
 import dev.refundfence.engine.review.rules.ResolutionResult;
 import dev.refundfence.engine.settlement.SettlementFile;
-import dev.refundfence.engine.settlement.SettlementFiles;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.ReportedRefund.Status;

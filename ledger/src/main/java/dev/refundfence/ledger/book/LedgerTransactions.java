@@ -1,6 +1,4 @@
 package dev.refundfence.ledger.book;
-import org.jooq.impl.DSL;
-import org.jooq.SQLDialect;
 
 import dev.refundfence.sql.DatabaseFailedException;
 import dev.refundfence.sql.TransactionResult;
@@ -10,6 +8,8 @@ import java.sql.SQLException;
 import java.util.function.Function;
 import javax.sql.DataSource;
 import org.jooq.DSLContext;
+import org.jooq.SQLDialect;
+import org.jooq.impl.DSL;
 
 /** The ledger's transactions: retries lock conflicts, and reports contention as {@link Busy}. Thread-safe. */
 public final class LedgerTransactions extends TransactionRunner<DSLContext> {
@@ -44,12 +44,12 @@ public final class LedgerTransactions extends TransactionRunner<DSLContext> {
     }
 
     @Override
-protected DSLContext begin(Connection connection) {
-return DSL.using(connection, SQLDialect.MYSQL, JOOQ_SETTINGS);
-}
+    protected DSLContext begin(Connection connection) {
+        return DSL.using(connection, SQLDialect.MYSQL, JOOQ_SETTINGS);
+    }
 
-@Override
-protected int maxTries(int errorCode) {
+    @Override
+    protected int maxTries(int errorCode) {
         return isLockConflict(errorCode) ? MAX_TRIES : 1;
     }
 

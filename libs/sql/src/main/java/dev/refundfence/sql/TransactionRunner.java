@@ -2,16 +2,12 @@ package dev.refundfence.sql;
 
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import org.jooq.DSLContext;
-import org.jooq.SQLDialect;
 import org.jooq.conf.Settings;
 import org.jooq.exception.DataAccessException;
-import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -60,7 +56,6 @@ public abstract class TransactionRunner<X extends DSLContext> {
             // Otherwise seek() renders (a, b) > (?, ?), for which MySQL scans the index from its start.
             .withRenderRowConditionForSeekClause(false);
 
-
     /** Borrows a connection at READ COMMITTED, with a lock wait shorter than its socket timeout. */
     protected abstract Connection connect() throws SQLException;
 
@@ -97,7 +92,7 @@ public abstract class TransactionRunner<X extends DSLContext> {
     public <T> T run(Function<X, TransactionResult<T>> work) {
         for (int tries = 1; ; tries++) {
             try {
- return runOnce(work);
+                return runOnce(work);
             } catch (DataAccessException e) {
                 if (tries >= maxTries(errorCode(e))) {
                     throw translateException(e);
@@ -121,9 +116,6 @@ public abstract class TransactionRunner<X extends DSLContext> {
     public final <T> T read(Function<X, T> work) {
         return run(sql -> TransactionResult.rollBack(work.apply(sql)));
     }
-
-
-
 
     /** The server's error number behind {@code failure}; 0 if there is none. */
     public static int errorCode(Throwable failure) {
@@ -219,9 +211,6 @@ public abstract class TransactionRunner<X extends DSLContext> {
             }
         }
     }
-
-
-
 
     private static DatabaseFailedException translateException(Exception e) {
         Exception source = Objects.requireNonNullElse(findSqlException(e), e);

@@ -86,7 +86,8 @@ public final class DeskLogins {
             PasswordAuthenticator authenticator,
             SingleSignOn sso,
             Bulkhead bulkhead,
-            Transactions transactions, RequestPools pools,
+            Transactions transactions,
+            RequestPools pools,
             RefundsProperties properties) {
         this.sessions = sessions;
         this.authenticator = authenticator;

@@ -15,7 +15,7 @@ import dev.refundfence.engine.batch.LineSearch;
 import dev.refundfence.engine.books.outbox.UndeliveredEvents;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.PaymentBooks.OutflowEntry;
-import dev.refundfence.engine.inbox.WebhookInbox;
+import dev.refundfence.engine.evidence.WebhookInbox;
 import dev.refundfence.engine.report.RefundDetails.Refund;
 import dev.refundfence.engine.report.WorkList;
 import dev.refundfence.engine.review.Orphans.Orphan;

@@ -4,7 +4,6 @@ import static dev.refundfence.app.desk.page.Messages.message;
 
 import dev.refundfence.app.desk.page.TestAccounts;
 import dev.refundfence.app.settings.RefundsProperties;
-import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.report.ChatNotificationState;
 import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.DatabaseFailedException;
@@ -58,7 +57,8 @@ class ChatNotifier {
     private int roundsOfGrowth;
 
     @Autowired
-    ChatNotifier(Inbox inbox, ChatNotificationState announced, RefundsProperties properties, TestAccounts testAccounts) {
+    ChatNotifier(
+            Inbox inbox, ChatNotificationState announced, RefundsProperties properties, TestAccounts testAccounts) {
         this(
                 inbox::sizesByIdentity,
                 announced,

@@ -11,11 +11,11 @@ import dev.refundfence.core.Sha256;
 import dev.refundfence.engine.batch.Batch;
 import dev.refundfence.engine.batch.Batches;
 import dev.refundfence.engine.db.VisibleCallers;
+import dev.refundfence.engine.dispatch.LowBalances.LowBalance;
 import dev.refundfence.engine.dispatch.StallCause;
-import dev.refundfence.engine.fence.LowBalances.LowBalance;
-import dev.refundfence.engine.fence.WaitingRefunds;
 import dev.refundfence.engine.intake.RejectedRequests;
 import dev.refundfence.engine.recovery.Recovery;
+import dev.refundfence.engine.refund.WaitingRefunds;
 import dev.refundfence.engine.report.BacklogCounts;
 import dev.refundfence.engine.report.WorkList;
 import dev.refundfence.engine.report.WorkList.Total;
@@ -54,7 +54,8 @@ class Inbox implements InboxGauge.Source {
             WorkList workList,
             Batches batches,
             RejectedRequests rejected,
-            BacklogCounts backlog, OpenDifferences differences,
+            BacklogCounts backlog,
+            OpenDifferences differences,
             RecoveryMonitor recovery,
             StallMonitor stalls,
             RefundsProperties properties) {

@@ -11,8 +11,8 @@ import dev.refundfence.app.desk.review.HeldRefunds.HeldRefund;
 import dev.refundfence.app.operator.CallerScoped;
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.batch.LineSearch;
-import dev.refundfence.engine.fence.LowBalances.LowBalance;
-import dev.refundfence.engine.fence.WaitingRefunds;
+import dev.refundfence.engine.dispatch.LowBalances.LowBalance;
+import dev.refundfence.engine.refund.WaitingRefunds;
 import dev.refundfence.engine.report.DailyRefundTotals;
 import dev.refundfence.engine.report.WorkList;
 import dev.refundfence.engine.report.WorkList.Total;
@@ -53,7 +53,8 @@ public class InboxController {
             Reviews reviews,
             HeldRefunds heldRefunds,
             MenuCount menuCount,
-            LineSearch lines, DailyRefundTotals refundsOfDay) {
+            LineSearch lines,
+            DailyRefundTotals refundsOfDay) {
         this.lines = lines;
         this.inbox = inbox;
         this.workList = workList;

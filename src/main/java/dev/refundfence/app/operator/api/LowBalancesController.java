@@ -1,8 +1,8 @@
 package dev.refundfence.app.operator.api;
 
 import dev.refundfence.app.operator.ProviderService;
-import dev.refundfence.engine.fence.LowBalances;
-import dev.refundfence.engine.fence.LowBalances.LowBalance;
+import dev.refundfence.engine.dispatch.LowBalances;
+import dev.refundfence.engine.dispatch.LowBalances.LowBalance;
 import java.security.Principal;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

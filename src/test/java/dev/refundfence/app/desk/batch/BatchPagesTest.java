@@ -1,5 +1,4 @@
 package dev.refundfence.app.desk.batch;
-import org.junit.jupiter.api.AutoClose;
 
 import static dev.refundfence.app.desk.page.Messages.message;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
@@ -15,15 +14,8 @@ import dev.refundfence.core.Sha256;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.batch.Batch;
 import dev.refundfence.engine.batch.BatchLine;
-import dev.refundfence.engine.batch.BatchProviders;
 import dev.refundfence.engine.batch.BatchRunner;
 import dev.refundfence.engine.batch.BatchUploads;
-import dev.refundfence.engine.batch.Batches;
-import dev.refundfence.engine.batch.Withdrawals;
-import dev.refundfence.engine.calls.Providers;
-import dev.refundfence.engine.dispatch.ProviderControls;
-import dev.refundfence.engine.intake.PaymentPreviews;
-import dev.refundfence.engine.intake.Registrations;
 import dev.refundfence.engine.types.BatchPauseReason;
 import dev.refundfence.engine.types.BatchState;
 import java.time.Duration;
@@ -32,6 +24,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,8 +38,9 @@ class BatchPagesTest {
 
     private static final long DAILY_LIMIT = 2_000;
 
-@AutoClose
-private static final DeskFixture desk = new DeskFixture(StoreFixture.POLICY.withDailyLimits(Map.of("shop", Map.of("EUR", DAILY_LIMIT))));
+    @AutoClose
+    private static final DeskFixture desk =
+            new DeskFixture(StoreFixture.POLICY.withDailyLimits(Map.of("shop", Map.of("EUR", DAILY_LIMIT))));
 
     private final StoreFixture store = desk.store;
     private final DeskClient ann = desk.as("ann");
@@ -97,7 +91,8 @@ private static final DeskFixture desk = new DeskFixture(StoreFixture.POLICY.with
                 List.of("payment_id", "provider_fields.reverse_transfer", "metadata.guest"),
                 ",");
         List<BatchLine> lines = List.of(new BatchLine.Parsed(2, List.of(payment, "FALSE", ""), request));
-        long withFields = store.engine.batchUploads
+        long withFields = store.engine
+                .batchUploads
                 .upload(file, lines.iterator(), Sha256.hex("fields of " + payment))
                 .batch()
                 .id();
@@ -125,7 +120,8 @@ private static final DeskFixture desk = new DeskFixture(StoreFixture.POLICY.with
         var file = new BatchUploads.FileInfo(StoreFixture.SHOP, null, "", List.of("payment_id"), ",");
         List<BatchLine> lines =
                 List.of(new BatchLine.Invalid(2, List.of("pay-typo"), null, "key_invalid", "operation_key is missing"));
-        long nameless = store.engine.batchUploads
+        long nameless = store.engine
+                .batchUploads
                 .upload(file, lines.iterator(), payment + "nameless")
                 .batch()
                 .id();
@@ -397,7 +393,8 @@ private static final DeskFixture desk = new DeskFixture(StoreFixture.POLICY.with
     private long uploadExport(List<BatchLine> lines) {
         List<String> header = List.of("export.line", BatchLine.ORDER_NUMBER_COLUMN, BatchLine.CUSTOMER_COLUMN);
         var file = new BatchUploads.FileInfo(StoreFixture.SHOP, "ann", payment + ".csv", header, ",");
-        long export = store.engine.batchUploads
+        long export = store.engine
+                .batchUploads
                 .upload(file, lines.iterator(), Sha256.hex("export of " + payment))
                 .batch()
                 .id();
@@ -439,7 +436,8 @@ private static final DeskFixture desk = new DeskFixture(StoreFixture.POLICY.with
 
     private long upload(String version, List<BatchLine> lines) {
         var file = new BatchUploads.FileInfo(StoreFixture.SHOP, "ann", payment + ".csv", List.of("payment_id"), ",");
-        return store.engine.batchUploads
+        return store.engine
+                .batchUploads
                 .upload(file, lines.iterator(), payment + version)
                 .batch()
                 .id();

@@ -1,7 +1,4 @@
 package dev.refundfence.app.desk.report;
-import dev.refundfence.engine.StoreFixture;
-import dev.refundfence.engine.types.Policy;
-import dev.refundfence.engine.Engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -13,12 +10,12 @@ import dev.refundfence.app.support.SharedStack;
 import dev.refundfence.app.support.Shop;
 import dev.refundfence.client.NewRefund;
 import dev.refundfence.core.Money;
+import dev.refundfence.engine.Engine;
 import dev.refundfence.engine.Reports;
+import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.db.DatabaseLogin;
 import dev.refundfence.engine.db.Databases;
 import dev.refundfence.engine.db.OperatorActions;
-import dev.refundfence.engine.db.Transactions;
-import dev.refundfence.engine.inbox.EvidenceInbox;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ReportedRefund;
@@ -223,15 +220,14 @@ class DeskFindIT {
                 List.of("wallet-order-7735/order-7735"),
                 new Money(500, "EUR"),
                 ReportedRefund.Status.SUCCEEDED);
-        owner.evidenceInbox
-                .store(
-                        Reports.webhooks("ledger", "default", true),
-                        new ProviderEvent(
-                                "evt-7735",
-                                new ProviderEvent.RefundRef(null, SCRIPT),
-                                send -> elsewhere.outcome(),
-                                new Response("succeeded", elsewhere.amount(), "{}"),
-                                elsewhere));
+        owner.evidenceInbox.store(
+                Reports.webhooks("ledger", "default", true),
+                new ProviderEvent(
+                        "evt-7735",
+                        new ProviderEvent.RefundRef(null, SCRIPT),
+                        send -> elsewhere.outcome(),
+                        new Response("succeeded", elsewhere.amount(), "{}"),
+                        elsewhere));
         dispute("dp_1", Dispute.Status.LOST, 300);
         dispute(SCRIPT, Dispute.Status.OPEN, 1_000);
 
@@ -256,11 +252,9 @@ class DeskFindIT {
     }
 
     private static void dispute(String id, Dispute.Status status, long minor) {
-        owner.evidenceInbox
-                .store(
-                        Reports.webhooks("ledger", "default", false),
-                        new Dispute(
-                                id, List.of("wallet-order-7735/order-7735"), status, new Money(minor, "EUR"), null));
+        owner.evidenceInbox.store(
+                Reports.webhooks("ledger", "default", false),
+                new Dispute(id, List.of("wallet-order-7735/order-7735"), status, new Money(minor, "EUR"), null));
     }
 
     @Test
@@ -269,9 +263,8 @@ class DeskFindIT {
     void audit_log_is_listed_filtered_and_exported() throws IOException {
         var operator = stack.operators().first();
         var refund = new OperatorActions.ActionTarget(CALLER, "return-7733", null, new Money(12_800, "JPY"));
-        owner.operatorActions
-                .record(new OperatorActions.Action(
-                        operator.name(), OperatorActions.Kind.REDRIVE, refund, null, "@" + SCRIPT));
+        owner.operatorActions.record(
+                new OperatorActions.Action(operator.name(), OperatorActions.Kind.REDRIVE, refund, null, "@" + SCRIPT));
 
         viewer.open("/desk").follow("Audit log").assertAccessible();
         assertThat(viewer.text()).contains("viewer Logged in");

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.refundfence.engine.StoreFixture;
-import dev.refundfence.engine.report.ChatNotificationState;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -8,7 +8,6 @@ import dev.refundfence.app.desk.DeskFixture;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.Reports;
 import dev.refundfence.engine.StoreFixture;
-import dev.refundfence.engine.inbox.EvidenceInbox;
 import dev.refundfence.engine.review.ReviewFixture;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.PaymentHint;
@@ -60,10 +59,9 @@ class DecisionPagesTest {
         long refund = desk.failed();
         assertThat(ann.open(desk.page("refund", refund)).text()).contains("failed because", TRANSFER);
 
-        store.engine.evidenceInbox
-                .store(
-                        Reports.webhooks(StoreFixture.LEDGER, StoreFixture.ACCOUNT, true),
-                        new PaymentHint(List.of("debit-" + desk.payment(refund)), null));
+        store.engine.evidenceInbox.store(
+                Reports.webhooks(StoreFixture.LEDGER, StoreFixture.ACCOUNT, true),
+                new PaymentHint(List.of("debit-" + desk.payment(refund)), null));
 
         assertThat(ann.open(desk.page("refund", refund)).text())
                 .contains("Possibly refunded already", "Unconfirmed, subtracted from balance")

@@ -13,14 +13,11 @@ import dev.refundfence.app.settlement.Settlements;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.batch.BatchLine;
 import dev.refundfence.engine.batch.BatchUploads;
-import dev.refundfence.engine.report.DailyRefundTotals;
-import dev.refundfence.engine.report.WorkList;
 import dev.refundfence.engine.review.Resolutions;
 import dev.refundfence.engine.review.Reviews.OpenReview;
 import dev.refundfence.engine.review.rules.Proposal;
 import dev.refundfence.engine.review.rules.ResolutionResult;
 import dev.refundfence.engine.review.rules.Subject;
-import dev.refundfence.engine.settlement.OpenDifferences;
 import dev.refundfence.engine.settlement.Statement;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.services.Waits;
@@ -230,11 +227,10 @@ class InboxTest {
             assertThat(after.characters()).as("it lists more").isGreaterThan(before.characters() + 100);
             assertThat(after.statements()).isBetween(1, before.statements());
         });
-        List<Subject> subjects = store.engine.workList
-                .awaitingDecision(null, null, null, 100).stream()
-                        .map(OpenReview::subject)
-                        .distinct()
-                        .toList();
+        List<Subject> subjects = store.engine.workList.awaitingDecision(null, null, null, 100).stream()
+                .map(OpenReview::subject)
+                .distinct()
+                .toList();
         assertThat(store.resolutions.reviewStates(subjects))
                 .as("read together, each has the facts that it has alone")
                 .containsOnlyKeys(subjects)
@@ -296,7 +292,8 @@ class InboxTest {
         String name = UUID.randomUUID().toString();
         var file = new BatchUploads.FileInfo(StoreFixture.SHOP, "ann", name + ".csv", List.of("payment_id"), ",");
         BatchLine line = new BatchLine.Invalid(2, List.of(name), null, "key_invalid", "operation_key is missing");
-        long id = store.engine.batchUploads
+        long id = store.engine
+                .batchUploads
                 .upload(file, List.of(line).iterator(), name)
                 .batch()
                 .id();

@@ -6,13 +6,10 @@ import dev.refundfence.app.operator.RefundRequestService;
 import dev.refundfence.app.operator.ResolutionBody;
 import dev.refundfence.app.operator.api.OperatorHttpClient.Response;
 import dev.refundfence.engine.StoreFixture;
-import dev.refundfence.engine.db.Transactions;
-import dev.refundfence.engine.intake.DailyLimits;
 import dev.refundfence.engine.review.OperatorPermissions;
 import dev.refundfence.engine.review.Resolutions;
 import dev.refundfence.engine.review.rules.ResolutionResult;
 import dev.refundfence.engine.review.rules.Subject;
-import dev.refundfence.provider.PaymentRead;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
@@ -74,7 +71,11 @@ class ApprovalsApiTest {
                 "desk-shop", name, "pay-" + name, 600, "TWD", null, false, null);
         fixture.bean(RefundRequestService.class).request(asked, false, author);
         String key = fixture.lookedUp(5_000, "TWD");
-        var before = fixture.builder().policy(StoreFixture.POLICY).operatorRoles(StoreFixture.staff(Map.of(author, Set.of(OperatorPermissions.Role.REVIEWER)))).build().resolutions;
+        var before = fixture.builder()
+                .policy(StoreFixture.POLICY)
+                .operatorRoles(StoreFixture.staff(Map.of(author, Set.of(OperatorPermissions.Role.REVIEWER))))
+                .build()
+                .resolutions;
         var body = new ResolutionBody(
                 "confirm_nothing_moved",
                 fixture.as("bob").version(key),

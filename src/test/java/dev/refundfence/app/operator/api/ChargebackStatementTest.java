@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.app.settlement.SeededBooks;
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.Reports;
-import dev.refundfence.engine.db.Transactions;
-import dev.refundfence.engine.inbox.EvidenceInbox;
 import dev.refundfence.provider.Dispute;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -333,10 +331,9 @@ class ChargebackStatementTest {
     }
 
     private void report(Dispute.Status status, Money amount) {
-        fixture.engine.evidenceInbox
-                .store(
-                        Reports.webhooks("cards", ACCOUNT, true),
-                        new Dispute("du_" + name, List.of("pi_" + name), status, amount, null));
+        fixture.engine.evidenceInbox.store(
+                Reports.webhooks("cards", ACCOUNT, true),
+                new Dispute("du_" + name, List.of("pi_" + name), status, amount, null));
     }
 
     private String chargeback(int entry) {

@@ -1,11 +1,6 @@
 package dev.refundfence.app.operator.api;
-import dev.refundfence.engine.calls.ScriptedGateway;
-import java.util.function.Function;
-import dev.refundfence.app.startup.StoreConfiguration;
-import dev.refundfence.engine.types.Policy;
-import dev.refundfence.engine.Engine;
 
-import static dev.refundfence.engine.fence.Claims.RateLimiter.UNLIMITED;
+import static dev.refundfence.engine.dispatch.RateLimiter.UNLIMITED;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.app.cli.CommandFixture;
@@ -16,62 +11,37 @@ import dev.refundfence.app.recovery.RecoveryMonitor;
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.app.settlement.Settlements;
 import dev.refundfence.app.startup.DatabaseProblems;
+import dev.refundfence.app.startup.StoreConfiguration;
 import dev.refundfence.core.Caller;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
+import dev.refundfence.engine.Engine;
 import dev.refundfence.engine.Reports;
 import dev.refundfence.engine.StoreFixture;
-import dev.refundfence.engine.batch.Withdrawals;
 import dev.refundfence.engine.books.Payment;
-import dev.refundfence.engine.books.Payments;
-import dev.refundfence.engine.books.outbox.UndeliveredEvents;
-import dev.refundfence.engine.calls.Providers;
 import dev.refundfence.engine.db.DatabaseLogin;
 import dev.refundfence.engine.db.Databases;
-import dev.refundfence.engine.db.OperatorActions;
-import dev.refundfence.engine.db.Transactions;
-import dev.refundfence.engine.dispatch.ProviderControls;
-import dev.refundfence.engine.fence.Claims;
-import dev.refundfence.engine.fence.ClosingSteps;
-import dev.refundfence.engine.fence.FencedCalls;
-import dev.refundfence.engine.fence.LowBalances;
-import dev.refundfence.engine.inbox.EvidenceInbox;
-import dev.refundfence.engine.intake.DailyLimits;
-import dev.refundfence.engine.intake.PaymentIntake;
-import dev.refundfence.engine.intake.RefundRequests;
-import dev.refundfence.engine.intake.Registrations;
-import dev.refundfence.engine.intake.SingleOperatorLimits;
 import dev.refundfence.engine.login.SsoAccounts;
 import dev.refundfence.engine.migration.Schema;
-import dev.refundfence.engine.recovery.DataLossDetector;
-import dev.refundfence.engine.recovery.Recovery;
-import dev.refundfence.engine.report.PaymentQueries;
-import dev.refundfence.engine.report.PersonalDataEraser;
-import dev.refundfence.engine.report.RefundQueries;
-import dev.refundfence.engine.report.WorkList;
 import dev.refundfence.engine.review.OperatorPermissions;
-import dev.refundfence.engine.review.Resolutions;
-import dev.refundfence.engine.review.Reviews;
-import dev.refundfence.provider.PaymentRead;
-import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.engine.types.Policy;
+import dev.refundfence.engine.worker.ClosingSteps;
+import dev.refundfence.engine.worker.Providers;
+import dev.refundfence.engine.worker.ScriptedGateway;
 import dev.refundfence.provider.ProviderEvent;
-import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderOutcome;
-import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.Response;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.ledger.LedgerContract;
-import dev.refundfence.provider.ledger.LedgerProvider;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.services.DatabaseServer;
 import dev.refundfence.services.LoginFile;
 import dev.refundfence.services.SchemaAccess;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -80,6 +50,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -99,8 +70,10 @@ final class ReviewApiFixture implements AutoCloseable {
     private static final AtomicInteger NUMBER = new AtomicInteger();
     private static final Providers PROVIDERS = new ScriptedGateway(LedgerContract.DEFAULT).alone();
     private static final Set<OperatorPermissions.Role> BOTH_ROLES = Set.of(OperatorPermissions.Role.values());
-    private static final Function<String, Set<OperatorPermissions.Role>> STAFF = StoreFixture.staff(Map.of("ann", BOTH_ROLES, "Bob", BOTH_ROLES, "rita", Set.of(OperatorPermissions.Role.REVIEWER)));
-private static final Policy POLICY = Policy.DEFAULT.withAloneLimits(Map.of("TWD", 10L), Map.of("TWD", Money.MAX_MINOR));
+    private static final Function<String, Set<OperatorPermissions.Role>> STAFF = StoreFixture.staff(
+            Map.of("ann", BOTH_ROLES, "Bob", BOTH_ROLES, "rita", Set.of(OperatorPermissions.Role.REVIEWER)));
+    private static final Policy POLICY =
+            Policy.DEFAULT.withAloneLimits(Map.of("TWD", 10L), Map.of("TWD", Money.MAX_MINOR));
     private static ReviewApiFixture shared;
 
     final SchemaAccess access = DatabaseServer.shared().freshSchema();
@@ -150,8 +123,9 @@ private static final Policy POLICY = Policy.DEFAULT.withAloneLimits(Map.of("TWD"
                     var beans = (org.springframework.context.support.GenericApplicationContext) empty;
                     beans.registerBean(Engine.class, () -> engine);
                     beans.registerBean(Bulkhead.class, () -> new Bulkhead(Duration.ofSeconds(2)));
-                    beans.registerBean(SsoAccounts.class, () -> new SsoAccounts(engine.transactions, engine.transactions, ""));
-beans.registerBean(Providers.class, () -> PROVIDERS);
+                    beans.registerBean(
+                            SsoAccounts.class, () -> new SsoAccounts(engine.transactions, engine.transactions, ""));
+                    beans.registerBean(Providers.class, () -> PROVIDERS);
                 })
                 .run(settings().entrySet().stream()
                         .map(setting -> "--" + setting.getKey() + "=" + setting.getValue())
@@ -187,10 +161,13 @@ beans.registerBean(Providers.class, () -> PROVIDERS);
                 Map.entry("refunds.operators[3].roles", "reviewer"));
     }
 
-/** The application's settings, for another instance on these tables. */
-Engine.Builder builder() {
-return StoreFixture.builder(pool, PROVIDERS).policy(POLICY).operatorRoles(STAFF).workerName("w");
-}
+    /** The application's settings, for another instance on these tables. */
+    Engine.Builder builder() {
+        return StoreFixture.builder(pool, PROVIDERS)
+                .policy(POLICY)
+                .operatorRoles(STAFF)
+                .workerName("w");
+    }
 
     /** For tests that do not mind other tests' rows. It lives as long as the JVM. */
     static synchronized ReviewApiFixture shared() {
@@ -225,24 +202,22 @@ return StoreFixture.builder(pool, PROVIDERS).policy(POLICY).operatorRoles(STAFF)
     /** Registers a payment with the id {@code pay-} and the returned name. */
     String payment(long minor, String currency) {
         String name = "r-" + NUMBER.incrementAndGet();
-        engine.paymentIntake
-                .register(new Payment(
-                        SHOP,
-                        "pay-" + name,
-                        new Payment.ProviderRef("ledger", "default", "w/" + name),
-                        new Money(minor, currency)));
+        engine.paymentIntake.register(new Payment(
+                SHOP,
+                "pay-" + name,
+                new Payment.ProviderRef("ledger", "default", "w/" + name),
+                new Money(minor, currency)));
         return name;
     }
 
     /** Creates a refund that waits for its first send, and returns its key. */
     String unsent(long minor, String currency) {
         String name = payment(minor, currency);
-        engine.refundIntake
-                .accept(new ValidRefundRequest(
-                        new RefundKey(SHOP, new OperationKey(name)),
-                        "pay-" + name,
-                        new Money(minor, currency),
-                        ValidRefundRequest.Extras.NONE));
+        engine.refundIntake.accept(new ValidRefundRequest(
+                new RefundKey(SHOP, new OperationKey(name)),
+                "pay-" + name,
+                new Money(minor, currency),
+                ValidRefundRequest.Extras.NONE));
         return name;
     }
 
@@ -271,19 +246,15 @@ return StoreFixture.builder(pool, PROVIDERS).policy(POLICY).operatorRoles(STAFF)
     /** Stores the provider's proof of a refund of this refund's payment, in TWD: ours if {@code withOurKey}, else made outside. */
     void providerPaid(String key, String providerRefundId, long minor, boolean withOurKey) {
         Money amount = new Money(minor, "TWD");
-        engine.evidenceInbox
-                .store(
-                        Reports.webhooks("ledger", "default", true),
-                        new ProviderEvent(
-                                providerRefundId,
-                                new ProviderEvent.RefundRef(withOurKey ? providerKey(key) : null, providerRefundId),
-                                send -> new ProviderOutcome.Succeeded(providerRefundId),
-                                new Response("ok", amount, "{}"),
-                                new ReportedRefund(
-                                        providerRefundId,
-                                        List.of("w/" + key),
-                                        amount,
-                                        ReportedRefund.Status.SUCCEEDED)));
+        engine.evidenceInbox.store(
+                Reports.webhooks("ledger", "default", true),
+                new ProviderEvent(
+                        providerRefundId,
+                        new ProviderEvent.RefundRef(withOurKey ? providerKey(key) : null, providerRefundId),
+                        send -> new ProviderOutcome.Succeeded(providerRefundId),
+                        new Response("ok", amount, "{}"),
+                        new ReportedRefund(
+                                providerRefundId, List.of("w/" + key), amount, ReportedRefund.Status.SUCCEEDED)));
     }
 
     /** The provider proves that it paid this refund as "pr-KEY", in TWD, and the refund is back in review. */
@@ -294,7 +265,7 @@ return StoreFixture.builder(pool, PROVIDERS).policy(POLICY).operatorRoles(STAFF)
 
     /** Claims the refund, begins the call, and moves it to review without a response. */
     void toReview(long jobId, NextAction call) {
-        
+
         OperationKey key = new OperationKey(sql.sql("SELECT operation_key FROM refund_jobs WHERE id = ?")
                 .param(jobId)
                 .query(String.class)
@@ -302,10 +273,8 @@ return StoreFixture.builder(pool, PROVIDERS).policy(POLICY).operatorRoles(STAFF)
         Fence fence = engine.claims
                 .claim(new RefundKey(SHOP, key), UUID.randomUUID(), UNLIMITED)
                 .fence();
-        StoreFixture.begin(
-                engine.fencedCalls, fence, call);
-        new ClosingSteps(engine.fencedWrites)
-                .forceReview(fence, ReviewReason.OUTCOME_UNKNOWN);
+        StoreFixture.begin(engine.fencedCalls, fence, call);
+        new ClosingSteps(engine.fencedWrites).forceReview(fence, ReviewReason.OUTCOME_UNKNOWN);
         sendsWereBegun(jobId, "2 HOUR");
     }
 

@@ -9,7 +9,6 @@ import dev.refundfence.app.settlement.SeededDay;
 import dev.refundfence.app.settlement.Settlements;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.Sha256;
-import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.report.AuditLog;
 import dev.refundfence.engine.settlement.SettlementFile;
 import dev.refundfence.engine.settlement.SettlementFiles;
@@ -165,8 +164,8 @@ class StatementTest {
         assertThat(ann.post(path, body).brief()).isEqualTo("200 explained");
         assertThat(ann.post(path, body).brief()).isEqualTo("200 explained");
         assertThat(differences(file, "told")).containsExactly("other_amount");
-        assertThat(fixture.engine.auditLog
-                        .page(new AuditLog.Filter("ann", "explain_difference", null, null, null), null, 100))
+        assertThat(fixture.engine.auditLog.page(
+                        new AuditLog.Filter("ann", "explain_difference", null, null, null), null, 100))
                 .extracting(AuditLog.Entry::detail)
                 .containsOnlyOnce("cards, re_told, other_amount");
 

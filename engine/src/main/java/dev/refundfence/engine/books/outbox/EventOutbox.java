@@ -1,11 +1,11 @@
 package dev.refundfence.engine.books.outbox;
-import dev.refundfence.engine.db.Tx;
 
 import static dev.refundfence.engine.schema.Tables.OUTBOX_EVENTS;
 
 import dev.refundfence.core.Caller;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.db.Tx;
 import dev.refundfence.engine.schema.tables.OutboxEvents;
 import dev.refundfence.engine.schema.tables.records.OutboxEventsRecord;
 import java.time.Duration;

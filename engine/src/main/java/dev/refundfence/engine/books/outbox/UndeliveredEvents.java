@@ -4,6 +4,7 @@ import static dev.refundfence.engine.schema.Tables.OUTBOX_EVENTS;
 import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
+import dev.refundfence.core.Money;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.OperatorActions;
 import dev.refundfence.engine.db.OperatorActions.Action;
@@ -80,9 +81,12 @@ public final class UndeliveredEvents {
             Instant now = DatabaseClock.read(tx);
             for (OutboxEventsRecord event : dead) {
                 // Null for an event about a batch, an external refund, a chargeback or a manual payout.
-                ActionTarget refund = tx.fetchOptional(REFUND_JOBS, REFUND_JOBS.ID.eq(event.getJobId()))
-                        .map(ActionTarget::refund)
-                        .orElse(null);
+                ActionTarget refund = tx.select(
+                                REFUND_JOBS.OPERATION_KEY, REFUND_JOBS.AMOUNT_MINOR, REFUND_JOBS.CURRENCY)
+                        .from(REFUND_JOBS)
+                        .where(REFUND_JOBS.ID.eq(event.getJobId()))
+                        .fetchOne(row -> new ActionTarget(
+                                event.getCaller(), row.value1(), null, new Money(row.value2(), row.value3())));
                 OperatorActions.record(
                         tx,
                         new Action(operator, Kind.REDRIVE, refund, event.getType() + " " + event.getEventId(), reason));

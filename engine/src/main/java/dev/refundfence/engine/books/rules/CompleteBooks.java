@@ -1,6 +1,7 @@
 package dev.refundfence.engine.books.rules;
 
 import dev.refundfence.core.Money;
+import dev.refundfence.engine.refund.Refund;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;

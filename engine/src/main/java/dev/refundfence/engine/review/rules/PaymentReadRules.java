@@ -1,7 +1,7 @@
 package dev.refundfence.engine.review.rules;
 
 import dev.refundfence.engine.books.rules.PaymentBooks;
-import dev.refundfence.engine.fence.rules.PayoutFacts;
+import dev.refundfence.engine.refund.rules.PayoutFacts;
 import dev.refundfence.engine.review.rules.ResolutionResult.Obstacle;
 import dev.refundfence.engine.review.rules.ResolutionResult.Rejected;
 import dev.refundfence.engine.types.OutflowKind;

@@ -1,6 +1,6 @@
 package dev.refundfence.engine.review.rules;
 
-import dev.refundfence.engine.fence.rules.RefundFacts;
+import dev.refundfence.engine.refund.rules.RefundFacts;
 import dev.refundfence.refund.RefundState;
 import java.time.Instant;
 

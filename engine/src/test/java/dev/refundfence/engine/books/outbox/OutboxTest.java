@@ -1,6 +1,4 @@
 package dev.refundfence.engine.books.outbox;
-import dev.refundfence.engine.types.Policy;
-import dev.refundfence.engine.Engine;
 
 import static dev.refundfence.engine.schema.Tables.OUTBOX_EVENTS;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -8,13 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.core.Caller;
 import dev.refundfence.engine.Blocked;
+import dev.refundfence.engine.Engine;
 import dev.refundfence.engine.Rows;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.books.outbox.EventOutbox.OutgoingEvent;
 import dev.refundfence.engine.db.Databases;
 import dev.refundfence.engine.db.PausePoint;
 import dev.refundfence.engine.db.Paused;
-import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.schema.tables.records.OutboxEventsRecord;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -185,7 +183,7 @@ class OutboxTest {
         store.accepted();
         try (HikariDataSource one = Databases.pool(store.login(), "one", 1)) {
             Engine session = StoreFixture.engineOn(one);
-Rows counters = new Rows(session.transactions);
+            Rows counters = new Rows(session.transactions);
             long before = counters.rowsRead();
             assertThat(session.eventOutbox.takeDue(StoreFixture.SHOP, 20, LEASE))
                     .isNotEmpty();

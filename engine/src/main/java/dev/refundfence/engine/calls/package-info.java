@@ -1,5 +1,0 @@
-/** Calls providers, always outside a transaction, and passes their responses to the packages {@code fence} and {@code inbox}. */
-@NullMarked
-package dev.refundfence.engine.calls;
-
-import org.jspecify.annotations.NullMarked;

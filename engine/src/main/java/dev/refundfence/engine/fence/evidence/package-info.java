@@ -1,5 +1,0 @@
-/** Stores what providers have reported about a refund (its observations). */
-@NullMarked
-package dev.refundfence.engine.fence.evidence;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,259 @@
+package dev.refundfence.engine.worker;
+
+import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.refundfence.core.NextAction;
+import dev.refundfence.engine.LossyDataSource;
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.db.PausePoint;
+import dev.refundfence.engine.db.Paused;
+import dev.refundfence.engine.dispatch.ProviderControls;
+import dev.refundfence.engine.refund.rules.Decision;
+import dev.refundfence.engine.refund.rules.Decision.Explanation;
+import dev.refundfence.engine.types.OutcomeKind;
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.ProviderOutcome.NotSent;
+import dev.refundfence.provider.ProviderOutcome.Succeeded;
+import dev.refundfence.provider.ProviderOutcome.Unknown;
+import dev.refundfence.provider.StopReason;
+import dev.refundfence.refund.Fence;
+import dev.refundfence.sql.CommitUnknownException;
+import java.time.Duration;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+@Tag("service")
+class ProviderCallTest {
+    static StoreFixture store;
+
+    private final ScriptedGateway provider = new ScriptedGateway();
+    private final LossyDataSource database = new LossyDataSource(store.pool);
+    private final Worker worker = new Worker(database.dataSource(), provider);
+
+    @BeforeAll
+    static void migrate() {
+        store = StoreFixture.shared();
+    }
+
+    @AfterEach
+    void resume() {
+        store.rows.resumeSends();
+    }
+
+    @AfterAll
+    static void close() {
+        store.close();
+    }
+
+    @Test
+    void send_calls_provider_once_and_stores_response() {
+        Fence fence = store.newClaim();
+        ProviderOutcome report = worker.send(fence);
+        assertThat(report).isInstanceOf(Succeeded.class);
+        assertThat(provider.requests()).hasSize(1);
+        assertThat(store.rows.observations(fence.jobId())).containsExactly("send 1 succeeded");
+    }
+
+    @Test
+    void money_paid_is_recorded_even_if_the_refund_row_disappears_during_the_call() {
+        Fence fence = store.newClaim();
+        String payment = store.rows.job(fence.jobId()).getPaymentId();
+        provider.onNextCall(send -> {
+            store.asOwner("DELETE FROM refund_jobs WHERE id = " + fence.jobId());
+            return provider.carryOut(send);
+        });
+        ProviderOutcome outcome = worker.send(fence);
+        assertThat(store.payments.externalMoney(StoreFixture.SHOP, payment, 10))
+                .extracting(entry -> entry.outflow().reference())
+                .containsExactly(outcome.namedRefundId());
+    }
+
+    @Test
+    void lost_response_is_recorded_as_unknown_outcome() {
+        Fence fence = store.newClaim();
+        provider.losesNextResponse();
+        assertThat(worker.send(fence)).isEqualTo(new Unknown("cut_after_succeeded"));
+        assertThat(store.rows.observations(fence.jobId())).isEmpty();
+        assertThat(store.rows.attempt(fence).getOutcome()).isEqualTo(OutcomeKind.UNKNOWN);
+    }
+
+    @Test
+    void worker_that_stalls_past_time_limit_does_not_send_refund() {
+        assertThat(sendAfterStalling(ProviderContract.MAX_START_DELAY.plusNanos(1)))
+                .isEqualTo(new ProviderOutcome.NotSent(
+                        StopReason.STALLED, "the worker stalled before it could call the provider", null));
+        assertThat(provider.requests()).isEmpty();
+    }
+
+    @Test
+    void worker_that_stalls_exactly_to_the_time_limit_still_sends_the_refund() {
+        assertThat(sendAfterStalling(ProviderContract.MAX_START_DELAY)).isInstanceOf(Succeeded.class);
+        assertThat(provider.requests()).hasSize(1);
+    }
+
+    @Test
+    void refund_is_not_sent_if_recording_the_call_took_too_long() {
+        Fence fence = store.newClaim();
+        try (Paused<ProviderOutcome> slow = Paused.at(PausePoint.ROW_LOCKED, () -> worker.send(fence))) {
+            worker.stalls(ProviderContract.MAX_START_DELAY.plusNanos(1));
+            assertThat(slow.goOn())
+                    .isEqualTo(new ProviderOutcome.NotSent(
+                            StopReason.STALLED, "the worker stalled before it could call the provider", null));
+        }
+        assertThat(provider.requests()).isEmpty();
+    }
+
+    private ProviderOutcome sendAfterStalling(Duration stall) {
+        Fence fence = store.newClaim();
+        try (Paused<ProviderOutcome> begun = Paused.at(PausePoint.CALL_BEGUN, () -> worker.send(fence))) {
+            worker.stalls(stall);
+            return begun.goOn();
+        }
+    }
+
+    @Test
+    void provider_is_not_called_if_database_commit_is_unconfirmed() {
+        Fence fence = store.newClaim();
+        database.loseNextResponseTo("commit");
+        assertThatThrownBy(() -> worker.send(fence)).isInstanceOf(CommitUnknownException.class);
+        assertThat(worker.send(fence)).isEqualTo(new Unknown("already_sent"));
+        assertThat(provider.requests()).isEmpty();
+        assertThat(store.rows.attempt(fence).getCalledAt()).isNotNull();
+    }
+
+    @Test
+    void duplicate_activity_does_not_call_provider_again() {
+        Fence fence = store.newClaim();
+        try (Paused<ProviderOutcome> first = Paused.at(PausePoint.BEFORE_REQUEST, () -> worker.send(fence))) {
+            assertThat(worker.send(fence)).isEqualTo(new Unknown("already_sent"));
+            assertThat(provider.requests()).isEmpty();
+            first.goOn();
+        }
+        assertThat(worker.send(fence)).isEqualTo(new Unknown("already_sent"));
+        assertThat(provider.requests()).hasSize(1);
+    }
+
+    @Test
+    void request_that_cannot_be_built_is_not_sent() {
+        Fence fence = store.newClaim();
+        provider.cannotRender();
+        assertThat(worker.send(fence)).isEqualTo(new NotSent(StopReason.REQUEST_INVALID));
+        assertThat(provider.requests()).isEmpty();
+        assertThat(store.rows.attempt(fence).getCalledAt()).isNull();
+        assertThat(store.rows.job(fence.jobId()).getFirstSentAt()).isNull();
+    }
+
+    @Test
+    void late_response_is_stored_after_takeover() {
+        Fence old = store.newClaim();
+        try (Paused<ProviderOutcome> late = Paused.at(PausePoint.RESPONSE_RECEIVED, () -> worker.send(old))) {
+            store.takeOver(old);
+            late.goOn();
+        }
+        assertThat(store.rows.observations(old.jobId())).containsExactly("send 1 succeeded");
+        assertThat(store.rows.unread(old.jobId())).hasSize(1);
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("rejections")
+    void blocked_worker_reports_why_it_did_not_call_the_provider(Supplier<Fence> arranged, ProviderOutcome report) {
+        Fence fence = arranged.get();
+        assertThat(worker.send(fence)).isEqualTo(report);
+        assertThat(provider.requests()).isEmpty();
+    }
+
+    static Stream<Arguments> rejections() {
+        return Stream.of(
+                rejection("superseded", () -> superseded(), null),
+                rejection("already begun", () -> store.newStartedSend(), new Unknown("already_sent")),
+                rejection(
+                        "key too old",
+                        ProviderCallTest::withAnOldKey,
+                        new NotSent(
+                                StopReason.LOOK_UP_FIRST,
+                                "the idempotency key may have expired at the provider",
+                                null)),
+                rejection(
+                        "paused", () -> paused(), new NotSent(StopReason.PAUSED, "paused: credentials_rejected", null)),
+                rejection(
+                        "disputed",
+                        () -> disputed(),
+                        new NotSent(StopReason.DISPUTED, "the payment is disputed", null)),
+                rejection(
+                        "lease too short",
+                        () -> nearlyOver(),
+                        new NotSent(StopReason.STALLED, "the worker's lease would expire during the call", null)));
+    }
+
+    private static Arguments rejection(String name, Supplier<Fence> arranged, ProviderOutcome report) {
+        return Arguments.of(Named.of(name, arranged), report);
+    }
+
+    private static Fence superseded() {
+        Fence old = store.newClaim();
+        store.takeOver(old);
+        return old;
+    }
+
+    private static Fence withAnOldKey() {
+        Fence first = store.newStartedSend();
+        store.write(first, new Decision.Reschedule(NextAction.SEND, Duration.ZERO, Explanation.because("again")));
+        store.rows.changeTime(first.jobId(), REFUND_JOBS.FIRST_SENT_AT, "UTC_TIMESTAMP(6) - INTERVAL 1 DAY");
+        return store.claimed(first.jobId());
+    }
+
+    private static Fence paused() {
+        Fence fence = store.newClaim();
+        store.rows.pauseSends("credentials_rejected");
+        return fence;
+    }
+
+    private static Fence disputed() {
+        Fence fence = store.newClaim();
+        store.rows.dispute(store.rows.job(fence.jobId()).getPaymentId());
+        return fence;
+    }
+
+    private static Fence nearlyOver() {
+        Fence fence = store.newClaim();
+        store.rows.changeTime(fence.jobId(), REFUND_JOBS.LEASE_UNTIL, "UTC_TIMESTAMP(6) + INTERVAL 5 SECOND");
+        return fence;
+    }
+
+    @Test
+    void refund_is_not_sent_if_its_stored_request_is_corrupt() {
+        Fence fence = store.newClaim();
+        long job = fence.jobId();
+        store.asOwner("UPDATE refund_jobs SET sent_request = 'refund of another payment' WHERE id = " + job);
+
+        worker.sendAndWrite(fence);
+
+        assertThat(provider.requests()).isEmpty();
+        assertThat(store.rows.job(job).getFirstSentAt()).isNull();
+        assertThat(store.rows.job(job).getPendingReason())
+                .isEqualTo("not sent: the stored request does not match the refund");
+    }
+
+    @Test
+    void provider_is_paused_after_an_authentication_error_but_not_after_throttling() {
+        ProviderControls switches = store.engine.providerControls;
+        provider.onNextCall(send -> ScriptedGateway.silence(new NotSent("rate_limited")));
+        worker.send(store.newClaim());
+        assertThat(switches.get(StoreFixture.LEDGER).sendsPaused()).isFalse();
+        provider.onNextCall(send -> ScriptedGateway.silence(new NotSent(StopReason.CREDENTIALS_REJECTED)));
+        worker.send(store.newClaim());
+        assertThat(switches.get(StoreFixture.LEDGER).pauseReason()).isEqualTo("credentials_rejected");
+    }
+}
