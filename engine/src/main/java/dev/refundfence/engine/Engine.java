@@ -24,6 +24,7 @@ import dev.refundfence.engine.dispatch.PermitBalances;
 import dev.refundfence.engine.dispatch.ProviderControls;
 import dev.refundfence.engine.dispatch.StallCause;
 import dev.refundfence.engine.dispatch.UnansweredSends;
+import dev.refundfence.engine.evidence.CallResults;
 import dev.refundfence.engine.evidence.DisputeInbox;
 import dev.refundfence.engine.evidence.EvidenceInbox;
 import dev.refundfence.engine.evidence.OrphanMatcher;
@@ -98,6 +99,7 @@ public final class Engine {
     public final Recovery recovery;
 
     public final DisputeInbox disputeInbox;
+    public final CallResults callResults;
     public final EvidenceInbox evidenceInbox;
     public final WebhookInbox webhookInbox;
     public final OrphanMatcher orphanMatcher;
@@ -171,6 +173,7 @@ public final class Engine {
         recovery = new Recovery(transactions, dataLossDetector, providers.names());
 
         disputeInbox = new DisputeInbox(transactions);
+        callResults = new CallResults(transactions, providers);
         evidenceInbox = new EvidenceInbox(transactions, disputeInbox);
         webhookInbox = new WebhookInbox(transactions, evidenceInbox);
         orphanMatcher = new OrphanMatcher(transactions);
@@ -193,6 +196,7 @@ public final class Engine {
         paymentReader = new PaymentReader(providers, evidenceInbox);
         providerCall = new ProviderCall(
                 fencedCalls,
+                callResults,
                 providers,
                 providerControls,
                 evidenceInbox,

@@ -139,7 +139,7 @@ enum Operation {
     private static PreparedCall successResponse(StoreFixture store) {
         Fence fence = store.newStartedSend();
         CallResult successResponse = store.callResult(fence, NextAction.SEND, StoreFixture.succeeded(fence));
-        return new PreparedCall(fence.jobId(), fixture -> fixture.calls.store(successResponse));
+        return new PreparedCall(fence.jobId(), fixture -> fixture.engine.callResults.store(successResponse));
     }
 
     private static PreparedCall storeNotSent(StoreFixture store) {
@@ -150,7 +150,7 @@ enum Operation {
                 NextAction.SEND,
                 new ProviderOutcome.NotSent("connection refused"),
                 null);
-        return new PreparedCall(fence.jobId(), fixture -> fixture.calls.store(notSent));
+        return new PreparedCall(fence.jobId(), fixture -> fixture.engine.callResults.store(notSent));
     }
 
     private static PreparedCall write(StoreFixture store, ProviderOutcome outcome) {

@@ -365,12 +365,12 @@ public final class StoreFixture implements AutoCloseable {
 
     /** Stores the provider's response to this claim's call. */
     public StoreOutcome storeResponse(Fence fence, NextAction kind, ProviderOutcome outcome) {
-        return calls.store(callResult(fence, kind, outcome));
+        return engine.callResults.store(callResult(fence, kind, outcome));
     }
 
     /** Stores a call result without a response, which leaves no observation. */
     public StoreOutcome storeResultWithoutResponse(Fence fence, ProviderOutcome outcome) {
-        return calls.store(new CallResult(rows.key(fence.jobId()), fence, NextAction.SEND, outcome, null));
+        return engine.callResults.store(new CallResult(rows.key(fence.jobId()), fence, NextAction.SEND, outcome, null));
     }
 
     /** Runs begin-call, stores the given response, and ends the claim. */
@@ -408,7 +408,7 @@ public final class StoreFixture implements AutoCloseable {
         rows.backdateSends(sender.jobId(), "2 HOUR");
         Fence successor = takeOver(sender);
         begin(successor, NextAction.RECONCILE);
-        calls.store(new CallResult(
+        engine.callResults.store(new CallResult(
                 rows.key(successor.jobId()),
                 successor,
                 NextAction.RECONCILE,

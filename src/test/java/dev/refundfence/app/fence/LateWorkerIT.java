@@ -1,4 +1,5 @@
 package dev.refundfence.app.fence;
+import dev.refundfence.engine.evidence.CallResults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -59,7 +60,10 @@ class LateWorkerIT {
     private FencedWrites writes;
 
     @Autowired
-    private Providers providers;
+private CallResults results;
+
+@Autowired
+private Providers providers;
 
     /** A refund that the stalled worker holds. Its payment has the same name, and room for a second refund. */
     private record Held(String name, RefundKey key, Fence fence) {}
@@ -74,7 +78,7 @@ class LateWorkerIT {
         forceTakeoverAndAwaitSuccess(held);
         var result = new CallResult(held.key(), held.fence(), NextAction.SEND, response.outcome(), response.response());
 
-        assertThat(calls.store(result)).isEqualTo(StoreOutcome.LATE);
+        assertThat(results.store(result)).isEqualTo(StoreOutcome.LATE);
         assertThat(writes.write(held.fence(), Verdict.COMPLETE).result()).isEqualTo(WriteResult.Status.SUPERSEDED);
         isPaidAndBookedOnce(held);
     }

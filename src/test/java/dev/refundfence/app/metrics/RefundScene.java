@@ -128,7 +128,7 @@ public final class RefundScene {
     }
 
     void heard(Fence fence, NextAction kind, ProviderOutcome outcome) {
-        calls.store(new CallResult(key(fence.jobId()), fence, kind, outcome, HEARD));
+        engine.callResults.store(new CallResult(key(fence.jobId()), fence, kind, outcome, HEARD));
     }
 
     /** A webhook that counts as proof reports this outcome for the refund. */

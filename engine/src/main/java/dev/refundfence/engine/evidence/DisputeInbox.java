@@ -154,7 +154,7 @@ public final class DisputeInbox {
             }
             Disputes.applySettlementLine(tx, outflow, origin, chargeback);
             outflow.setStatusAfterHint(outflow.outflow().status().afterChargebackLine(outflow.now()));
-            boolean saved = EvidenceApplier.saveOutflow(tx, null, outflow, "failed");
+            boolean saved = OutflowRecorder.saveOutflow(tx, null, outflow, "failed");
             LockedPayment payment = outflow.payment();
             if ((saved || isReversal) && payment != null) {
                 Outflows.flagCallerReportedChargebacks(payment);

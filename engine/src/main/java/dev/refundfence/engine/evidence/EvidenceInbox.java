@@ -2,24 +2,18 @@ package dev.refundfence.engine.evidence;
 
 import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
 import static dev.refundfence.engine.schema.Tables.PAYMENTS;
-import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.core.Sha256;
 import dev.refundfence.engine.books.DisputeReports;
+import dev.refundfence.engine.books.LockedOutflow;
 import dev.refundfence.engine.books.LockedPayment;
 import dev.refundfence.engine.books.Origin;
 import dev.refundfence.engine.books.Outflows;
 import dev.refundfence.engine.books.Payment;
-import dev.refundfence.engine.books.PaymentReads;
 import dev.refundfence.engine.books.PaymentTables;
-import dev.refundfence.engine.db.MetricEvent;
 import dev.refundfence.engine.db.Transactions;
-import dev.refundfence.engine.db.Tx;
 import dev.refundfence.engine.refund.LockedRefund;
-import dev.refundfence.engine.refund.ObservationLog;
-import dev.refundfence.engine.refund.Refund;
-import dev.refundfence.engine.schema.tables.records.OutflowsRecord;
 import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.OutflowState;
 import dev.refundfence.engine.types.ReportSource;
@@ -29,7 +23,6 @@ import dev.refundfence.provider.PaymentHint;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderEvent;
-import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.SettlementLine;
 import dev.refundfence.provider.WebhookMessage;
@@ -95,13 +88,8 @@ public final class EvidenceInbox {
         }
     }
 
-    // A repeated report is applied again. The provider or operators may have refuted it the first time, and it may have
-    // become true since.
     private void applyRepeatedReport(Origin origin, ProviderEvent.RefundRef about, ReportedRefund reported) {
-        transactions.write(tx -> {
-            LockedRefund refund = lockMatchingRefund(tx, origin, about, reported);
-            return EvidenceApplier.applyReport(tx, refund, reported, origin, reported.outcome());
-        });
+        transactions.write(tx -> Evidence.record(tx, new Report.Repeat(origin, about, reported)));
     }
 
     private static String dedupKey(Origin origin, SettlementLine line) {
@@ -129,7 +117,7 @@ public final class EvidenceInbox {
             ReportedRefund reported = event.refund();
             if (result instanceof InboxResult.Duplicate
                     && reported != null
-                    && transactions.read(tx -> EvidenceApplier.mustApplyAgain(tx, origin, reported))) {
+                    && transactions.read(tx -> ListedRefunds.mustApplyAgain(tx, origin, reported))) {
                 applyRepeatedReport(origin, event.refundRef(), reported);
             }
         }
@@ -152,7 +140,7 @@ public final class EvidenceInbox {
                     toConfirm.subList(from, Math.min(from + CONFIRMATIONS_PER_TRANSACTION, toConfirm.size()));
             transactions.write(tx -> {
                 LockedPayment.lock(tx, query.provider(), query.account(), List.of(query.providerPaymentId()));
-                part.forEach(event -> ListedRefunds.confirmUnlessDecidedOrContradicted(tx, origin, event));
+                part.forEach(event -> Evidence.record(tx, new Report.ListedExternalRefund(origin, event)));
                 return true;
             });
         }
@@ -199,7 +187,7 @@ public final class EvidenceInbox {
      * disputes explains it. Returns whether the payment is registered.
      */
     public boolean store(Origin origin, PaymentHint hint) {
-        return transactions.write(tx -> applyPaymentHint(tx, origin, hint));
+        return transactions.write(tx -> PaymentChecks.applyPaymentHint(tx, origin, hint));
     }
 
     /**
@@ -240,27 +228,6 @@ public final class EvidenceInbox {
         }
     }
 
-    /**
-     * Applies the hint to the payments that it identifies, or schedules a read for when they are registered. Returns whether any is
-     * registered.
-     */
-    private static boolean applyPaymentHint(Tx tx, Origin origin, PaymentHint hint) {
-        List<LockedPayment> payments =
-                LockedPayment.lock(tx, origin.provider(), origin.account(), hint.providerPaymentIds());
-        for (LockedPayment payment : payments) {
-            Outflows.applyPaymentHint(payment, origin, hint);
-        }
-        // The payment is not registered yet. Usually it is fetched from the provider before its first refund is sent,
-        // which shows the money reported here. But that fetch may be skipped for a provider whose webhooks are trusted,
-        // and a dispute must never be missed. So have the payment fetched once it is registered.
-        if (payments.isEmpty() && (origin.isProof() || hint.disputeId() != null)) {
-            hint.providerPaymentIds()
-                    .forEach(id -> PaymentReads.requestOnceRegistered(
-                            tx, new Payment.ProviderRef(origin.provider(), origin.account(), id)));
-        }
-        return !payments.isEmpty();
-    }
-
     /** Stores a dispute report, and holds or releases unsent refunds. Returns whether it updated a registered payment. Idempotent. */
     public boolean store(Origin origin, Dispute dispute) {
         boolean applied = disputes.storeEvent(origin.provider(), origin.account(), dispute);
@@ -289,103 +256,21 @@ public final class EvidenceInbox {
 
     private InboxResult store(Origin origin, String dedupKey, ProviderEvent event) {
         try {
-            return transactions.write(tx -> appendAndApply(tx, origin, dedupKey, event));
+            return transactions.write(tx -> toResult(Evidence.record(tx, new Report.Event(origin, dedupKey, event))));
         } catch (DuplicateKeyException seen) {
             return new InboxResult.Duplicate();
         }
     }
 
-    private static InboxResult appendAndApply(Tx tx, Origin origin, String dedupKey, ProviderEvent event) {
-        LockedRefund refund = lockMatchingRefund(tx, origin, event.refundRef(), event.refund());
-        ReportedRefund reported = event.refund();
-        ReportedRefund reportToApply =
-                reported == null && refund == null ? lookupTriggerIfPaidOut(tx, origin, event.refundRef()) : reported;
-        InboxResult result;
-        if (refund == null) {
-            long id = appendUnmatched(tx, origin, dedupKey, event);
-            boolean ours = reportToApply != null
-                    && EvidenceApplier.applyReport(tx, null, reportToApply, origin, reportToApply.outcome())
-                                    .row()
-                                    .getCaller()
-                            != null;
-            result = ours ? new InboxResult.ExternalRefund(id) : new InboxResult.Unmatched(id);
-        } else {
-            ProviderOutcome outcome = event.outcomeFor().apply(refund.sendRequest());
-            result = storeMatched(refund, origin, dedupKey, event);
-            if (reported == null) {
-                EvidenceApplier.applyReport(refund, outcome, event.response(), origin);
-            } else if (!EvidenceApplier.repeatsResponseOfCurrentClaim(refund, outcome)) {
-                EvidenceApplier.applyReport(tx, refund, reported, origin, outcome);
-            }
+    private static InboxResult toResult(Evidence.Recorded recorded) {
+        long id = Objects.requireNonNull(recorded.observationId());
+        if (recorded.match() instanceof Match.Ours(LockedRefund refund)) {
+            return new InboxResult.Matched(id, refund.row().request());
         }
-        // Apply what the webhook says about the payment, such as its refunded total. If the webhook only identifies a
-        // refund and we know that refund, skip this: the lookup of that refund will show what changed.
-        if (event.response().hint() != null && (reported != null || (refund == null && reportToApply == null))) {
-            applyPaymentHint(tx, origin, event.response().hint());
-        }
-        return result;
-    }
-
-    /**
-     * Turns a webhook that gives only a refund's ID into a report of unknown status, so that the refund is looked up. Returns null unless
-     * that refund lowers a payment's balance in our records. For example, Adyen reports the reversal of a refund whose idempotency key our
-     * database has lost.
-     */
-    private static @Nullable ReportedRefund lookupTriggerIfPaidOut(
-            Tx tx, Origin origin, ProviderEvent.RefundRef about) {
-        String id = about.providerRefundId();
-        OutflowsRecord row = id == null ? null : Outflows.findRefund(tx, origin.provider(), origin.account(), id);
-        return row != null && Outflows.toOutflow(row).lowersBalance()
-                ? new ReportedRefund(row.getReference(), List.of(), null, ReportedRefund.Status.UNKNOWN)
-                : null;
-    }
-
-    /** Stores an event that matches no refund, with its reported outcome, because it may be matched to a refund later. */
-    static long appendUnmatched(Tx tx, Origin origin, String dedupKey, ProviderEvent event) {
-        ReportedRefund reported = event.refund();
-        ProviderOutcome outcome = reported == null ? ProviderEvent.CHANGED : reported.outcome();
-        tx.reportAfterCommit(new MetricEvent.EvidenceStored(origin.source().word(), false));
-        var about = new ObservationLog.RefundReference(
-                null, null, event.refundRef().providerKey(), event.refundRef().providerRefundId());
-        return ObservationLog.append(tx, origin, dedupKey, about, outcome, event.response());
-    }
-
-    static InboxResult.Matched storeMatched(LockedRefund refund, Origin origin, String dedupKey, ProviderEvent event) {
-        ProviderOutcome outcome = event.outcomeFor().apply(refund.sendRequest());
-        Refund row = refund.row();
-        refund.tx.reportAfterCommit(
-                new MetricEvent.EvidenceStored(origin.source().word(), true));
-        var about = new ObservationLog.RefundReference(
-                row.id(), null, row.providerKey(), event.refundRef().providerRefundId());
-        long id = refund.appendObservation(origin, dedupKey, about, outcome, event.response());
-        EvidenceApplier.onNewObservation(refund, refund.history().observation(id));
-        return new InboxResult.Matched(id, row.request());
-    }
-
-    /** Finds and locks our refund by the report's idempotency key, or else by the provider's refund ID; null if neither finds one. */
-    static @Nullable LockedRefund lockMatchingRefund(
-            Tx tx, Origin origin, ProviderEvent.RefundRef about, @Nullable ReportedRefund reported) {
-        String key = about.providerKey();
-        String id = about.providerRefundId();
-        LockedRefund byKey =
-                key == null ? null : LockedRefund.lockByProviderKey(tx, origin.provider(), origin.account(), key);
-        if (byKey != null && reported != null && isOfAnotherSeller(byKey, reported)) {
-            byKey = null;
-        }
-        Long jobId = byKey != null || id == null ? null : findJobIdByProviderRefundId(tx, origin, id);
-        return jobId == null ? byKey : LockedRefund.lock(tx, jobId);
-    }
-
-    /** A seller can write any idempotency key into its own refunds' metadata, so a key proves nothing outside that seller's account. */
-    private static boolean isOfAnotherSeller(LockedRefund ours, ReportedRefund reported) {
-        List<String> ids = reported.providerPaymentIds();
-        Payment.ProviderRef at = ours.payment.providerRef();
-        return !ids.isEmpty()
-                && !ids.contains(at.providerPaymentId())
-                && ours.tx.fetchExists(
-                        PAYMENTS,
-                        isAnyPayment(at.provider(), at.account(), ids),
-                        PAYMENTS.SELLER.isDistinctFrom(ours.payment.row().getSeller()));
+        LockedOutflow outflow = recorded.outflow();
+        return outflow != null && outflow.row().getCaller() != null
+                ? new InboxResult.ExternalRefund(id)
+                : new InboxResult.Unmatched(id);
     }
 
     static Condition isAnyPayment(String provider, String account, List<String> providerPaymentIds) {
@@ -393,23 +278,6 @@ public final class EvidenceInbox {
                 PAYMENTS.PROVIDER.eq(provider),
                 PAYMENTS.PROVIDER_ACCOUNT.eq(account),
                 PAYMENTS.PROVIDER_PAYMENT_ID.in(providerPaymentIds));
-    }
-
-    private static @Nullable Long findJobIdByProviderRefundId(Tx tx, Origin origin, String providerRefundId) {
-        OutflowsRecord outflow = Outflows.findRefund(tx, origin.provider(), origin.account(), providerRefundId);
-        if (outflow != null) {
-            // A refund at the provider may be recorded as paying our refund although we did not send it: for example,
-            // the caller's old system paid the same request. Its failure must not be mistaken for the failure of our
-            // own send.
-            boolean wasSentByAnotherSystem = outflow.getAssigned() && outflow.getBookedAt() == null;
-            return Outflows.isRefundLinkTrusted(outflow) && !wasSentByAnotherSystem ? outflow.getJobId() : null;
-        }
-        return tx.fetchValue(
-                REFUND_JOBS.ID,
-                DSL.and(
-                        REFUND_JOBS.PROVIDER.eq(origin.provider()),
-                        REFUND_JOBS.PROVIDER_ACCOUNT.eq(origin.account()),
-                        REFUND_JOBS.PROVIDER_REFUND_ID.eq(providerRefundId)));
     }
 
     private static String dedupKey(Origin origin, String id) {

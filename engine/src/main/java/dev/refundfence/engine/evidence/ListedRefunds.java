@@ -5,14 +5,12 @@ import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.books.Cases;
-import dev.refundfence.engine.books.LockedOutflow;
 import dev.refundfence.engine.books.LockedPayment;
 import dev.refundfence.engine.books.Origin;
 import dev.refundfence.engine.books.Outflows;
 import dev.refundfence.engine.books.PaymentReads;
-import dev.refundfence.engine.books.rules.Outflow;
-import dev.refundfence.engine.books.rules.OutflowStatus;
 import dev.refundfence.engine.db.Tx;
+import dev.refundfence.engine.schema.tables.records.OutflowsRecord;
 import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.provider.PaymentHint;
 import dev.refundfence.provider.PaymentQuery;
@@ -21,9 +19,7 @@ import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.refund.RefundState;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
-import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -122,19 +118,27 @@ final class ListedRefunds {
     }
 
     /**
-     * Records the listed refund as confirmed by the provider. Does nothing if it has a confirmed status or a reported failure already, if
-     * it is polled (as after an operator's decision), or if it pays one of our refunds.
+     * Whether a repeated report from the provider must be applied to its outflow again. Reads without a lock.
+     *
+     * <ul>
+     *   <li>If there is no outflow, the result is false.
+     *   <li>If the outflow has a hint that awaits its lookup, the result is true only if nothing is proven, and operators have entered a
+     *       different amount than the provider reports.
+     *   <li>Otherwise the result is true if the outflow has no proven status, or has a final status that differs from the report.
+     * </ul>
      */
-    static void confirmUnlessDecidedOrContradicted(Tx tx, Origin origin, ProviderEvent event) {
-        ReportedRefund reported = Objects.requireNonNull(event.refund());
-        LockedOutflow outflow = LockedOutflow.lockOrAdd(tx, origin, OutflowKind.REFUND, reported.providerRefundId());
-        Outflow known = outflow.outflow();
-        OutflowStatus.OpenHint hint = known.status().openHint();
-        boolean mayHaveFailed = hint != null && hint.reportedStatus() == ReportedRefund.Status.FAILED;
-        if (known.status().proven() == null && !known.watched() && known.paysRefundId() == null && !mayHaveFailed) {
-            outflow.applyReport(reported, origin, null);
-            outflow.save();
-            EvidenceInbox.appendUnmatched(tx, origin, "outflow/" + UUID.randomUUID(), event);
+    static boolean mustApplyAgain(Tx tx, Origin origin, ReportedRefund reported) {
+        OutflowsRecord row = Outflows.findRefund(tx, origin.provider(), origin.account(), reported.providerRefundId());
+        if (row == null) {
+            return false;
         }
+        if (row.getHint() != null) {
+            return row.getProven() == null
+                    && row.getOverruled()
+                    && reported.amount() != null
+                    && !reported.amount().equals(Outflows.toOutflow(row).amount());
+        }
+        ReportedRefund.Status proven = Outflows.toOutflow(row).status().proven();
+        return proven == null || (proven != ReportedRefund.Status.PENDING && reported.status() != proven);
     }
 }

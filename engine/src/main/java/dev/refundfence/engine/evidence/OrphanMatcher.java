@@ -120,7 +120,7 @@ public final class OrphanMatcher {
             return transactions.write(tx -> {
                 LockedRefund refund = LockedRefund.lock(tx, match.jobId());
                 Observation orphan = refund.matchObservation(match.observationId());
-                EvidenceApplier.onNewObservation(refund, orphan);
+                ReconcileTriggers.onNewObservation(refund, orphan);
                 if (refund.state().isClosed()) {
                     scheduleOutflowLookup(refund, orphan);
                 }
@@ -142,7 +142,7 @@ public final class OrphanMatcher {
         if (outflow == null || !Objects.equals(outflow.getJobId(), job.id())) {
             Origin origin = refund.payment.origin(orphan.kind(), Origin.Grade.HINT, true);
             var changed = new ReportedRefund(id, List.of(), null, ReportedRefund.Status.UNKNOWN);
-            EvidenceApplier.applyReport(refund.tx, refund, changed, origin, changed.outcome());
+            OutflowRecorder.apply(refund.tx, refund, changed, origin, changed.outcome());
         }
     }
 
@@ -202,6 +202,6 @@ public final class OrphanMatcher {
                 .on(OBSERVATION_MATCHES.OBSERVATION_ID.eq(PROVIDER_OBSERVATIONS.ID))
                 .where(which)
                 .fetch(PROVIDER_OBSERVATIONS.ID);
-        orphans.forEach(id -> EvidenceApplier.onNewObservation(refund, refund.matchObservation(id)));
+        orphans.forEach(id -> ReconcileTriggers.onNewObservation(refund, refund.matchObservation(id)));
     }
 }

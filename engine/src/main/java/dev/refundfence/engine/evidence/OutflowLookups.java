@@ -1,17 +1,13 @@
 package dev.refundfence.engine.evidence;
 
-import dev.refundfence.core.Money;
 import dev.refundfence.engine.books.LockedOutflow;
 import dev.refundfence.engine.books.LockedPayment;
 import dev.refundfence.engine.books.Origin;
-import dev.refundfence.engine.books.Outflows;
 import dev.refundfence.engine.books.Payment;
-import dev.refundfence.engine.books.PaymentReads;
 import dev.refundfence.engine.books.PaymentTables;
 import dev.refundfence.engine.books.rules.Backoff;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.OutflowStatus;
-import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.refund.Jobs;
 import dev.refundfence.engine.refund.LockedRefund;
@@ -25,10 +21,8 @@ import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderOutcome;
-import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.ReportedRefund.Status;
 import dev.refundfence.provider.SendRequest;
-import dev.refundfence.refund.RefundState;
 import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.TransactionResult;
 import java.time.Duration;
@@ -37,7 +31,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -109,111 +102,9 @@ public final class OutflowLookups {
         });
     }
 
-    /**
-     * Stores the refund that a lookup has found. If a newer claim exists, the result still counts as a proof, but not as the latest one. It
-     * is then ignored if it only repeats a failure that was known before the claim.
-     *
-     * @param shown must have a {@link ProviderEvent#refund}
-     */
+    /** Stores the refund that a lookup has found. {@code shown} must have a {@link ProviderEvent#refund}. */
     public void storeFoundRefund(Claim claim, ProviderEvent shown) {
-        ProviderContract contract = claim.contract();
-        ReportedRefund reported = Objects.requireNonNull(shown.refund());
-        transactions.write(tx -> {
-            LockedRefund refund = EvidenceInbox.lockMatchingRefund(tx, claim.origin(), shown.refundRef(), reported);
-            if (refund != null) {
-                OrphanMatcher.matchByProviderRefundId(refund, reported.providerRefundId());
-            }
-            LockedOutflow outflow = LockedOutflow.lock(tx, claim.outflow().id());
-            boolean newest = outflow.row().getAttempt() == claim.attempt();
-            // A stale lookup that only repeats the failure known at its claim must not reverse money that the provider
-            // has paid since.
-            if (!newest
-                    && reported.status() == Status.FAILED
-                    && claim.outflow().status().proven() == Status.FAILED) {
-                return true;
-            }
-            if (reported.status() == Status.FAILED && refund != null && lateSendMayStillPay(refund, contract)) {
-                if (newest) {
-                    setStatusAndNextLookup(outflow, outflow.outflow().status(), null, contract);
-                    outflow.save();
-                }
-                return true;
-            }
-            Origin origin = newest ? claim.origin() : claim.origin().with(Origin.Grade.PROOF);
-            Outflow before = outflow.outflow();
-            outflow.applyReport(reported, origin, refund == null ? null : refund.row());
-            if (newest) {
-                OutflowStatus status = before.status()
-                        .afterFound(reported.status(), contract.isFailureFinal(), contract, outflow.now());
-                setStatusAndNextLookup(outflow, status, null, contract);
-            }
-            ProviderOutcome outcome =
-                    refund == null ? reported.outcome() : shown.outcomeFor().apply(refund.sendRequest());
-            String code = outcome instanceof ProviderOutcome.Failed failed ? failed.code() : "failed";
-            EvidenceApplier.saveOutflow(tx, refund, outflow, code);
-            boolean changed =
-                    !before.moneyFingerprint().equals(outflow.outflow().moneyFingerprint());
-            PaymentHint hint = shown.response().hint();
-            LockedPayment payment = outflow.payment();
-            if (payment != null && contract.capabilities().readsPayment()) {
-                requestReadIfMoneyMayBeHidden(payment, before.id(), changed && refund == null, hint);
-            }
-            // Do not log a response that shows nothing new: each logged response would reopen the refund's manual
-            // review.
-            String dedupKey = "outflow/" + UUID.randomUUID();
-            if (refund != null && changed) {
-                EvidenceInbox.storeMatched(refund, origin, dedupKey, shown);
-                if (reported.status() == Status.FAILED
-                        && contract.capabilities().readsPayment()) {
-                    // Somebody may now pay the customer another way. First fetch the payment from the provider, because
-                    // the refund may have failed because another refund or a chargeback has already paid the customer.
-                    var unknown =
-                            new PaymentHint(List.of(), new Money(0, refund.row().currency()));
-                    Outflows.applyPaymentHint(refund.payment, origin, Objects.requireNonNullElse(hint, unknown));
-                }
-            } else if (changed && payment != null) {
-                // Log the response only for a registered payment. Other payments' refunds keep just their first report.
-                EvidenceInbox.appendUnmatched(tx, origin, dedupKey, shown);
-            }
-            return true;
-        });
-    }
-
-    /**
-     * Requests a read of the payment if the lookup has seen a refunded total that differs from our records, or a change to an external
-     * refund. For example, one refund of 30.00 fails and somebody makes another: the total stays the same, and only a read shows both.
-     */
-    private static void requestReadIfMoneyMayBeHidden(
-            LockedPayment payment, long outflowId, boolean externalRefundChanged, @Nullable PaymentHint seen) {
-        Money total = seen == null ? null : seen.refunded();
-        if (total == null && !externalRefundChanged) {
-            return;
-        }
-        PaymentBooks books = payment.allBooks();
-        boolean mayReplaceAnother = externalRefundChanged
-                && books.outflows().stream()
-                        .anyMatch(other -> other.id() == outflowId
-                                ? !other.lowersBalance()
-                                : other.kind() == OutflowKind.REFUND && other.isConfirmed());
-        if (mayReplaceAnother
-                || (total != null
-                        && (total.minor() < books.confirmedRefundedMinor()
-                                || books.unexplainedMinor(total.minor()) > 0))) {
-            PaymentReads.requestAndStopSends(payment);
-        }
-    }
-
-    /**
-     * Whether a send of this succeeded refund got no response and may still arrive, at a provider that can pay a refund after it has
-     * failed.
-     */
-    private static boolean lateSendMayStillPay(LockedRefund refund, ProviderContract contract) {
-        return !contract.isFailureFinal()
-                && refund.state() == RefundState.SUCCEEDED
-                && refund.facts()
-                        .lastUnansweredSendAt()
-                        .filter(sent -> refund.now().isBefore(sent.plus(contract.resendMargin())))
-                        .isPresent();
+        transactions.write(tx -> Evidence.record(tx, new Report.LookupResult(claim, shown)));
     }
 
     /**
@@ -312,12 +203,12 @@ public final class OutflowLookups {
                         outflow.row().getProvider(),
                         outflow.row().getId()));
             }
-            boolean changed = EvidenceApplier.saveOutflow(tx, null, outflow, "failed");
+            boolean changed = OutflowRecorder.saveOutflow(tx, null, outflow, "failed");
             Long refundId = outflow.outflow().paysRefundId();
             if (outcomeIfNotShown instanceof ProviderOutcome.NotFound
                     && outflow.outflow().isPending()
                     && refundId != null) {
-                EvidenceApplier.onPendingRefundNotFound(
+                ReconcileTriggers.onPendingRefundNotFound(
                         LockedRefund.lock(tx, refundId), outflow.outflow().reference());
             }
             return changed;
@@ -328,7 +219,7 @@ public final class OutflowLookups {
      * Sets the status and schedules the next lookup, unless the provider does not support lookups or we have stopped polling.
      * {@code outcomeIfNotShown} is the result of a lookup that did not find the outflow; null after any other.
      */
-    private static void setStatusAndNextLookup(
+    static void setStatusAndNextLookup(
             LockedOutflow outflow,
             OutflowStatus status,
             @Nullable ProviderOutcome outcomeIfNotShown,

@@ -9,7 +9,6 @@ import static dev.refundfence.engine.schema.Tables.UNREAD_EVIDENCE;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.core.Truncate;
 import dev.refundfence.engine.books.LockedPayment;
-import dev.refundfence.engine.books.Origin;
 import dev.refundfence.engine.books.Outflows;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.PaymentBooks;
@@ -25,7 +24,6 @@ import dev.refundfence.engine.types.ProposalStatus;
 import dev.refundfence.engine.types.TransitionCause;
 import dev.refundfence.engine.types.WaitsFor;
 import dev.refundfence.provider.ProviderOutcome;
-import dev.refundfence.provider.Response;
 import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.Fence;
@@ -129,18 +127,6 @@ public final class LockedRefund {
         return history;
     }
 
-    /** Stores a provider's report about this refund, as {@link ObservationLog#append} does. Evidence needs no fence. */
-    public long appendObservation(
-            Origin origin,
-            String dedupKey,
-            ObservationLog.RefundReference about,
-            ProviderOutcome outcome,
-            Response response) {
-        long id = ObservationLog.append(tx, origin, dedupKey, about, outcome, response);
-        reloadEvidence();
-        return id;
-    }
-
     /** Matches a report that was stored without a refund to this refund. Fails with a duplicate key error if it is already matched. */
     public Observation matchObservation(long id) {
         tx.insertInto(OBSERVATION_MATCHES)
@@ -173,7 +159,8 @@ public final class LockedRefund {
         }
     }
 
-    private void reloadEvidence() {
+    /** Call this after appending to the {@link ObservationLog}. */
+    public void reloadEvidence() {
         history = history.with(history.claims(), RefundHistoryReader.evidence(tx, row));
     }
 

@@ -16,7 +16,8 @@ import dev.refundfence.engine.books.rules.OutflowStatus;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.OperatorActions;
 import dev.refundfence.engine.db.Tx;
-import dev.refundfence.engine.evidence.EvidenceApplier;
+import dev.refundfence.engine.evidence.OutflowRecorder;
+import dev.refundfence.engine.evidence.ReconcileTriggers;
 import dev.refundfence.engine.refund.LockedRefund;
 import dev.refundfence.engine.refund.Refund;
 import dev.refundfence.engine.refund.RefundHistory;
@@ -53,7 +54,7 @@ record ResolutionEffects(
             if (!transfer.outflow().lowersBalance()) {
                 transfer.setStatus(new OutflowStatus(OutflowState.REPORTED, null, false, null));
             }
-            EvidenceApplier.saveOutflow(tx(), locked, transfer, resolution.word());
+            OutflowRecorder.saveOutflow(tx(), locked, transfer, resolution.word());
         }
     }
 
@@ -65,7 +66,7 @@ record ResolutionEffects(
             case CONFIRM_OUTFLOW -> {
                 LockedOutflow outflow = LockedOutflow.lock(tx(), row.getOutflowId());
                 saveOutflowInDecidedState(outflow, OutflowState.CONFIRMED);
-                EvidenceApplier.onOutflowConfirmedByOperators(tx(), outflow.outflow());
+                ReconcileTriggers.onOutflowConfirmedByOperators(tx(), outflow.outflow());
             }
             case DISMISS_OUTFLOW ->
                 saveOutflowInDecidedState(LockedOutflow.lock(tx(), row.getOutflowId()), OutflowState.REVERSED);
@@ -134,7 +135,7 @@ record ResolutionEffects(
                 state == OutflowState.CONFIRMED && outflow.outflow().kind() == OutflowKind.REFUND
                         ? before.afterOperatorsConfirmRefund(rules.contract(), outflow.now())
                         : before.afterOperatorDecision(state));
-        EvidenceApplier.saveOutflow(tx(), locked, outflow, proposed.resolution().word());
+        OutflowRecorder.saveOutflow(tx(), locked, outflow, proposed.resolution().word());
     }
 
     private void applyToRefund(LockedRefund refund, String actor) {

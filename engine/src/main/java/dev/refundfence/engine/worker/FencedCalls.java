@@ -8,13 +8,11 @@ import dev.refundfence.engine.books.rules.Backoff;
 import dev.refundfence.engine.db.MetricEvent;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.evidence.CallResults;
-import dev.refundfence.engine.evidence.StoreOutcome;
 import dev.refundfence.engine.refund.ClaimedRefund;
 import dev.refundfence.engine.refund.Jobs;
 import dev.refundfence.engine.refund.LockedRefund;
 import dev.refundfence.engine.refund.Refund;
 import dev.refundfence.engine.refund.StaleFenceException;
-import dev.refundfence.engine.refund.rules.CallResult;
 import dev.refundfence.engine.refund.rules.RefundFacts;
 import dev.refundfence.engine.refund.rules.SendFacts;
 import dev.refundfence.engine.refund.rules.SendRules;
@@ -30,10 +28,8 @@ import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.sql.CommitUnknownException;
-import dev.refundfence.sql.DuplicateKeyException;
 import dev.refundfence.sql.TransactionResult;
 import java.time.Duration;
-import java.util.Objects;
 import java.util.function.Function;
 import org.jooq.Record;
 import org.jspecify.annotations.Nullable;
@@ -41,10 +37,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Allows at most one provider call per claim, however often Temporal runs the activity, and stores the call's result. The {@link Fence}
- * identifies the claim.
+ * Allows at most one provider call per claim, however often Temporal runs the activity. The {@link Fence} identifies the claim.
  *
- * <p>The result is committed before {@link FencedWrites} acts on it. If the worker crashes after that commit, the next write finds the
+ * <p>{@link CallResults} commits the call's result before {@link FencedWrites} acts on it. If the worker crashes after that commit, the next write finds the
  * stored response and decides from it. If the worker crashes between the response and that commit, the claim shows a started call with no
  * result. The outcome is then unknown, so the next call is a lookup.
  *
@@ -196,37 +191,5 @@ public final class FencedCalls {
         return row.providerAccount().equals(providers.account(row.provider()))
                 ? providers.contract(row.provider())
                 : null;
-    }
-
-    /**
-     * Stores a call's result, even if the claim has ended, because the result may show that money was paid. Call this only after
-     * {@code Begun}. It is idempotent, so it can be repeated after a {@link CommitUnknownException}.
-     */
-    public StoreOutcome store(CallResult result) {
-        try {
-            if (CallResults.isPlainSuccess(result)
-                    && transactions.run(tx -> CallResults.storeSuccessIfStillClaimed(tx, result))) {
-                return StoreOutcome.IN_TIME;
-            }
-            return transactions.write(tx -> new CallResults(providers).store(tx, result));
-        } catch (DuplicateKeyException duplicate) {
-            return StoreOutcome.DUPLICATE;
-        }
-    }
-
-    /**
-     * Stores the response for a refund that is missing from the database. If the caller repeats its request, the response is matched to the
-     * new row. Idempotent.
-     */
-    public void storeResponseOfLostRefund(SendRequest send, CallResult result) {
-        if (result.response() == null) {
-            return;
-        }
-        String account = Objects.requireNonNull(providers.account(send.provider()));
-        try {
-            transactions.write(tx -> CallResults.storeResponseOfLostRefund(tx, account, send, result));
-        } catch (DuplicateKeyException duplicate) {
-            LOG.debug("the call result of {} was already stored", result.key());
-        }
     }
 }

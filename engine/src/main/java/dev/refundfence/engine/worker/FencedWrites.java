@@ -8,9 +8,8 @@ import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.MetricEvent;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.db.Tx;
-import dev.refundfence.engine.evidence.EvidenceApplier;
 import dev.refundfence.engine.evidence.OutcomeReader;
-import dev.refundfence.engine.evidence.RefundPayouts;
+import dev.refundfence.engine.evidence.OutflowRecorder;
 import dev.refundfence.engine.refund.ClaimedRefund;
 import dev.refundfence.engine.refund.LockedRefund;
 import dev.refundfence.engine.refund.OutcomeColumns;
@@ -42,7 +41,7 @@ import java.util.Objects;
 
 /**
  * The write that ends a claim. It locks the refund if the claim's {@link Fence} is still current, gets its outcome from
- * {@link OutcomeReader}, and writes what {@link RefundPolicy} decides. {@link RefundPayouts} records the money in the same transaction.
+ * {@link OutcomeReader}, and writes what {@link RefundPolicy} decides. {@link OutflowRecorder} records the money in the same transaction.
  *
  * <p>The write reads everything it needs from the database, so any worker can run it. It is idempotent, so it can be repeated after a
  * {@link CommitUnknownException}. Thread-safe.
@@ -75,7 +74,7 @@ public final class FencedWrites {
         WriteResult writeResult;
         try {
             writeResult = transactions.run(tx -> write(tx, fence, expected, decider));
-        } catch (DuplicateKeyException | RefundPayouts.OutflowOfAnotherRefundException taken) {
+        } catch (DuplicateKeyException | OutflowRecorder.OutflowOfAnotherRefundException taken) {
             if (taken instanceof DuplicateKeyException key && !key.violatesKey("uk_refund_jobs_provider_refund_id")) {
                 throw taken;
             }
@@ -180,7 +179,7 @@ public final class FencedWrites {
     private void apply(ClaimedRefund claimed, Decision decision, ProviderContract contract) {
         LockedRefund refund = claimed.refund;
         Instant notBefore = earliestLookupAt(refund, contract);
-        RefundPayouts.recordExtraSuccessesAndFailure(refund, decision, contract);
+        OutflowRecorder.recordExtraSuccessesAndFailure(refund, decision, contract);
         switch (decision) {
             case Decision.Complete(String providerRefundId) -> complete(claimed, providerRefundId, contract);
             case Decision.Reschedule retry -> {
@@ -229,13 +228,13 @@ public final class FencedWrites {
     private void complete(ClaimedRefund claimed, String providerRefundId, ProviderContract contract) {
         LockedRefund refund = claimed.refund;
 
-        boolean isConfirmed = RefundPayouts.recordPayout(refund, providerRefundId, contract);
+        boolean isConfirmed = OutflowRecorder.recordPayout(refund, providerRefundId, contract);
         claimed.complete(worker, providerRefundId);
 
         // The provider may have proven that this refund failed before its success reached us. In that case, the refund
         // moves straight on to RETURNED.
         if (!isConfirmed) {
-            EvidenceApplier.markReturnedIfUnpaid(refund, "failed");
+            OutflowRecorder.markReturnedIfUnpaid(refund, "failed");
         }
     }
 

@@ -4,6 +4,7 @@ import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.db.PausePoint;
 import dev.refundfence.engine.dispatch.ProviderControls;
 import dev.refundfence.engine.dispatch.UnansweredSends;
+import dev.refundfence.engine.evidence.CallResults;
 import dev.refundfence.engine.evidence.EvidenceInbox;
 import dev.refundfence.engine.evidence.StoreOutcome;
 import dev.refundfence.engine.refund.rules.CallResult;
@@ -49,6 +50,7 @@ public final class ProviderCall {
     private static final Duration STORE_RETRY_DELAY = Duration.ofMillis(500);
 
     private final FencedCalls calls;
+    private final CallResults results;
     private final Providers providers;
     private final ProviderControls controls;
     private final EvidenceInbox inbox;
@@ -63,6 +65,7 @@ public final class ProviderCall {
      */
     public ProviderCall(
             FencedCalls calls,
+            CallResults results,
             Providers providers,
             ProviderControls controls,
             EvidenceInbox inbox,
@@ -71,6 +74,7 @@ public final class ProviderCall {
             UnansweredSends unansweredSends) {
         this.unansweredSends = unansweredSends;
         this.calls = calls;
+        this.results = results;
         this.providers = providers;
         this.controls = controls;
         this.inbox = inbox;
@@ -186,8 +190,8 @@ public final class ProviderCall {
                 providers.get(provider).account(),
                 providers.get(provider).contract(),
                 received.reports());
-        if (calls.store(result) == StoreOutcome.REFUND_LOST) {
-            calls.storeResponseOfLostRefund(send, result);
+        if (results.store(result) == StoreOutcome.REFUND_LOST) {
+            results.storeResponseOfLostRefund(send, result);
         }
         pauseIfCredentialsRejected(provider, result.outcome());
         if (opensBreaker) {

@@ -86,7 +86,7 @@ class CallResultTest {
     void response_is_matched_to_the_right_refund_after_a_database_restore() {
         Fence other = store.newStartedSend();
         long restored = store.accepted();
-        assertThat(store.calls.store(success(store.rows.key(restored), Rows.withUnknownClaimId(other))))
+        assertThat(store.engine.callResults.store(success(store.rows.key(restored), Rows.withUnknownClaimId(other))))
                 .isEqualTo(StoreOutcome.LATE);
         assertThat(store.rows.observations(other.jobId())).isEmpty();
         assertThat(store.rows.attempt(other).getOutcome()).isNull();
@@ -98,7 +98,7 @@ class CallResultTest {
     void response_for_a_refund_missing_from_the_database_is_not_applied_to_another_refund() {
         Fence other = store.newStartedSend();
         RefundKey lost = StoreFixture.request("pay-lost", 1).key();
-        assertThat(store.calls.store(success(lost, Rows.withUnknownClaimId(other))))
+        assertThat(store.engine.callResults.store(success(lost, Rows.withUnknownClaimId(other))))
                 .isEqualTo(StoreOutcome.REFUND_LOST);
         assertThat(store.rows.observations(other.jobId())).isEmpty();
     }

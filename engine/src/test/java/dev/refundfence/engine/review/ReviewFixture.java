@@ -62,7 +62,7 @@ public record ReviewFixture(StoreFixture store) {
         Fence fence = store.newStartedSend();
         long job = fence.jobId();
         var response = new Response("succeeded", new Money(minor, "EUR"), "{}", "pr-" + job, null);
-        store.calls.store(
+        store.engine.callResults.store(
                 new CallResult(store.rows.key(job), fence, NextAction.SEND, new Mismatch("amount"), response));
         store.writes.write(fence);
         return job;

@@ -358,7 +358,7 @@ class PersonalDataEraserTest {
     private ValidRefundRequest paid() {
         ValidRefundRequest request = request(store.payment(), 1_500);
         Fence fence = sending(request);
-        store.calls.store(new CallResult(
+        store.engine.callResults.store(new CallResult(
                 request.key(),
                 fence,
                 NextAction.SEND,

@@ -1,5 +1,4 @@
 package dev.refundfence.engine.worker;
-import dev.refundfence.refund.CallReport.Verdict;
 
 import static dev.refundfence.core.NextAction.RECONCILE;
 import static dev.refundfence.core.NextAction.SEND;
@@ -27,6 +26,7 @@ import dev.refundfence.provider.ProviderOutcome.Pending;
 import dev.refundfence.provider.ProviderOutcome.Succeeded;
 import dev.refundfence.provider.ProviderOutcome.Unknown;
 import dev.refundfence.refund.CallReport;
+import dev.refundfence.refund.CallReport.Verdict;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;

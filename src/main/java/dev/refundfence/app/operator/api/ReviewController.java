@@ -1,4 +1,5 @@
 package dev.refundfence.app.operator.api;
+import dev.refundfence.engine.refund.Refund;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.refundfence.app.operator.CallerScoped;

@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** How evidence affects a refund in the transaction that stores it, and when that evidence counts as evaluated. */
 @Tag("service")
-class EvidenceApplierTest {
+class EvidenceTest {
     static StoreFixture store;
 
     @BeforeAll
