@@ -1,31 +1,31 @@
 package dev.refundfence.activity;
 
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.engine.batch.Withdrawals;
+import dev.refundfence.engine.Refunds;
 import dev.refundfence.engine.db.RecoveryModeException;
-import dev.refundfence.engine.intake.Cancellations;
+import dev.refundfence.engine.intake.Canceller;
 import dev.refundfence.refund.CancellationResult;
 import dev.refundfence.workflow.contract.RefundActivities.CancelResult;
 import java.util.function.Supplier;
 
 /** Carries out a cancellation that was requested in Temporal. Each method is idempotent. Thread-safe. */
-public record WorkflowCancels(Withdrawals withdrawals) {
+public record WorkflowCancels(Refunds refunds) {
 
     /** Cancels a stored refund. */
     public CancelResult cancelRefund(RefundKey key) {
-        return resultOf(() -> withdrawals.cancelFromWorkflow(key));
+        return resultOf(() -> refunds.cancel(key, Canceller.WORKFLOW));
     }
 
     /** Leaves a tombstone for an authenticated request that is not stored. If it has been stored meanwhile, cancels its refund. */
     public CancelResult cancelRequest(RefundKey key) {
         return resultOf(() -> {
-            CancellationResult stored = withdrawals.cancelFromWorkflow(key);
+            CancellationResult stored = refunds.cancel(key, Canceller.WORKFLOW);
             if (!(stored instanceof CancellationResult.NotFound)) {
                 return stored;
             }
             // The dismissal is for the audit log. It does nothing if the inbox had no room for the request.
-            withdrawals.dismissRejected(key, Cancellations.TEMPORAL_USER, "The workflow was cancelled");
-            return withdrawals.cancel(key);
+            refunds.dismissRejected(key, Canceller.TEMPORAL_USER, "The workflow was cancelled");
+            return refunds.cancel(key, Canceller.SHOP);
         });
     }
 

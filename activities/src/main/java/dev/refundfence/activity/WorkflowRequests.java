@@ -3,9 +3,9 @@ package dev.refundfence.activity;
 import dev.refundfence.core.Caller;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.engine.intake.RefundRequests;
+import dev.refundfence.engine.Refunds;
 import dev.refundfence.engine.intake.RejectedRequests;
-import dev.refundfence.engine.types.Requester;
+import dev.refundfence.engine.intake.RequestSource;
 import dev.refundfence.refund.IntakeResult;
 import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.workflow.contract.RawRequest;
@@ -16,7 +16,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Validates, authenticates and stores the refund requests that come through Temporal. Thread-safe. */
-public record WorkflowRequests(RequestVerifier verifier, RefundRequests requests, RejectedRequests rejectedRequests) {
+public record WorkflowRequests(RequestVerifier verifier, Refunds refunds, RejectedRequests rejectedRequests) {
 
     /**
      * Accepts a refund request. This method runs inside the refund's workflow, so it does not start a workflow.
@@ -30,9 +30,9 @@ public record WorkflowRequests(RequestVerifier verifier, RefundRequests requests
             case RefundRequestValidator.Parsed(ValidRefundRequest request) -> {
                 IntakeResult.Rejected unauthenticated = verifier.verify(decrypted);
                 if (unauthenticated != null) {
-                    yield requests.intake().rejectUnlessStored(request, unauthenticated);
+                    yield refunds.rejectUnauthenticated(request, unauthenticated);
                 }
-                IntakeResult result = requests.withoutWorkflowStart().accept(request, Requester.SHOP);
+                IntakeResult result = refunds.request(request, RequestSource.OWN_WORKFLOW);
                 yield result instanceof IntakeResult.Rejected rejected
                         ? record(request.key(), decrypted, rejected)
                         : result;
@@ -84,7 +84,7 @@ public record WorkflowRequests(RequestVerifier verifier, RefundRequests requests
     }
 
     boolean isStored(RefundKey key) {
-        return requests.intake().exists(key);
+        return refunds.isStored(key);
     }
 
     private IntakeResult record(RefundKey key, RefundRequest request, IntakeResult.Rejected rejected) {

@@ -77,7 +77,7 @@ class DiscardedCancelsTest {
             String runId = client.newUntypedWorkflowStub("RefundWorkflow", options)
                     .start()
                     .getRunId();
-            new DiscardedCancels(client, new WorkflowCancels(STORE.engine.withdrawals))
+            new DiscardedCancels(client, new WorkflowCancels(STORE.engine.refunds))
                     .applyBeforeStoring(key, runId, attempt, WorkflowRequestsTest.requests(STORE.engine, true));
         }
     }

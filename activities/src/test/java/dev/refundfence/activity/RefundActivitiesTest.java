@@ -62,7 +62,7 @@ class RefundActivitiesTest {
         Engine engine = worker.engine;
         activities = temporal.start(new RefundActivitiesImpl(
                 WorkflowRequestsTest.requests(engine, true),
-                new WorkflowCancels(engine.withdrawals),
+                new WorkflowCancels(engine.refunds),
                 engine.claims,
                 engine.admissions,
                 worker.balances,

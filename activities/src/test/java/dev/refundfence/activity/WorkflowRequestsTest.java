@@ -42,7 +42,7 @@ class WorkflowRequestsTest {
     static WorkflowRequests requests(Engine engine, boolean trustsNamespace) {
         return new WorkflowRequests(
                 new RequestVerifier(Map.of("shop", List.of(OLD_SECRET, NEW_SECRET)), trustsNamespace),
-                engine.refundRequests,
+                engine.refunds,
                 engine.rejectedRequests);
     }
 

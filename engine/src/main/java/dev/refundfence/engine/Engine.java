@@ -32,14 +32,21 @@ import dev.refundfence.engine.evidence.OutflowLookups;
 import dev.refundfence.engine.evidence.WebhookInbox;
 import dev.refundfence.engine.intake.Cancellations;
 import dev.refundfence.engine.intake.DailyLimits;
+import dev.refundfence.engine.intake.LineIntake;
+import dev.refundfence.engine.intake.PaymentCorrections;
 import dev.refundfence.engine.intake.PaymentIntake;
 import dev.refundfence.engine.intake.PaymentPreviews;
+import dev.refundfence.engine.intake.PaymentRefreshes;
+import dev.refundfence.engine.intake.PaymentResolver;
+import dev.refundfence.engine.intake.RefundDecisions;
 import dev.refundfence.engine.intake.RefundIntake;
-import dev.refundfence.engine.intake.RefundRequests;
+import dev.refundfence.engine.intake.RefundWriter;
 import dev.refundfence.engine.intake.Registrations;
 import dev.refundfence.engine.intake.RejectedRequests;
 import dev.refundfence.engine.intake.SingleOperatorLimits;
+import dev.refundfence.engine.intake.ThrottledReads;
 import dev.refundfence.engine.intake.WorkflowStart;
+import dev.refundfence.engine.intake.rules.ApprovalRules;
 import dev.refundfence.engine.recovery.DataLossDetector;
 import dev.refundfence.engine.recovery.Recovery;
 import dev.refundfence.engine.refund.SeenAmounts;
@@ -90,6 +97,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Engine {
 
+    public final Refunds refunds;
+
     public final Transactions transactions;
     public final Payments payments;
     public final OperatorActions operatorActions;
@@ -123,8 +132,9 @@ public final class Engine {
     public final DailyLimits dailyLimits;
     public final PaymentIntake paymentIntake;
     public final Registrations registrations;
+    public final PaymentCorrections paymentCorrections;
     public final RefundIntake refundIntake;
-    public final RefundRequests refundRequests;
+    public final LineIntake lineIntake;
     public final RejectedRequests rejectedRequests;
     public final Cancellations cancellations;
 
@@ -213,18 +223,18 @@ public final class Engine {
                 ? new WorkflowStart.Queued()
                 : new WorkflowStart.AtOnce(admissions, settings.workflowStarter);
         paymentIntake = new PaymentIntake(transactions, payments);
-        registrations = new Registrations(
-                transactions,
-                providers,
-                payments,
-                paymentIntake,
-                providerControls,
-                paymentReader,
-                new PaymentReadQuota(transactions),
-                operatorActions);
-        refundIntake = new RefundIntake(
-                transactions, providers, dailyLimits, policy.approvalAbove(), aloneLimits, workflowStart);
-        refundRequests = new RefundRequests(refundIntake, payments, registrations);
+        var resolver = new PaymentResolver(providers, paymentIntake);
+        var reads = new ThrottledReads(
+                providers, payments, resolver, providerControls, paymentReader, new PaymentReadQuota(transactions));
+        var refreshes = new PaymentRefreshes(transactions, providers, payments, paymentIntake, reads, paymentReader);
+        registrations =
+                new Registrations(providers, payments, paymentIntake, resolver, reads, paymentReader, operatorActions);
+        paymentCorrections = new PaymentCorrections(payments, paymentIntake, resolver, reads);
+        var decisions = new RefundDecisions(providers, dailyLimits);
+        var writer = new RefundWriter(
+                providers, dailyLimits, new ApprovalRules(policy.approvalAbove()), aloneLimits, workflowStart);
+        refundIntake = new RefundIntake(transactions, decisions, writer);
+        lineIntake = new LineIntake(transactions, decisions, writer);
         rejectedRequests = new RejectedRequests(transactions);
         cancellations = new Cancellations(transactions);
 
@@ -234,14 +244,14 @@ public final class Engine {
         reviews = new Reviews(transactions);
 
         var batchProviders = new BatchProviders(
-                new PaymentPreviews(registrations, settings.batchReads), providers, providerControls);
+                new PaymentPreviews(resolver, reads, refreshes, settings.batchReads), providers, providerControls);
         withdrawals = new Withdrawals(transactions, cancellations);
         pendingUploads = new PendingUploads(transactions);
         batchUploads = new BatchUploads(transactions);
         batches = new Batches(transactions, cancellations, operatorPermissions);
         batchRunner = new BatchRunner(
                 transactions,
-                refundIntake,
+                lineIntake,
                 paymentIntake,
                 cancellations,
                 batchUploads,
@@ -249,6 +259,8 @@ public final class Engine {
                 settings.batchLease);
         batchReports = new BatchReports(transactions, dailyLimits);
         lineSearch = new LineSearch(transactions);
+
+        refunds = new Refunds(payments, registrations, refreshes, refundIntake, cancellations, withdrawals);
 
         settlementFiles = new SettlementFiles(transactions, evidenceInbox, disputeInbox);
         statements = new Statements(transactions);

@@ -1,4 +1,4 @@
-/** The engine's wiring. See docs/explanation/architecture.md for its packages. */
+/** The engine's wiring, and the one entry for requesting and cancelling refunds. See docs/explanation/architecture.md for its packages. */
 @NullMarked
 package dev.refundfence.engine;
 

@@ -162,7 +162,7 @@ enum Operation {
     private static PreparedCall cancel(StoreFixture store) {
         long job = store.accepted();
         RefundKey key = store.rows.key(job);
-        return new PreparedCall(job, fixture -> fixture.cancels.cancel(key));
+        return new PreparedCall(job, fixture -> fixture.cancel(key));
     }
 
     private static PreparedCall propose(StoreFixture store) {

@@ -21,8 +21,8 @@ import dev.refundfence.engine.evidence.DisputeInbox;
 import dev.refundfence.engine.evidence.EvidenceInbox;
 import dev.refundfence.engine.evidence.StoreOutcome;
 import dev.refundfence.engine.intake.Cancellations;
+import dev.refundfence.engine.intake.Canceller;
 import dev.refundfence.engine.intake.PaymentIntake;
-import dev.refundfence.engine.intake.RefundIntake;
 import dev.refundfence.engine.migration.Schema;
 import dev.refundfence.engine.refund.rules.CallResult;
 import dev.refundfence.engine.refund.rules.Decision;
@@ -58,6 +58,7 @@ import dev.refundfence.provider.ProviderOutcome.Declined;
 import dev.refundfence.provider.ProviderOutcome.Succeeded;
 import dev.refundfence.provider.Response;
 import dev.refundfence.provider.ReviewReason;
+import dev.refundfence.refund.CancellationResult;
 import dev.refundfence.refund.ClaimResult;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.IntakeResult;
@@ -121,7 +122,7 @@ public final class StoreFixture implements AutoCloseable {
     public final Payments payments;
     public final PaymentIntake paymentIntake;
     public final DisputeInbox disputes;
-    public final RefundIntake refundIntake;
+    public final DirectIntake refundIntake;
     public final Claims claims;
     public final FencedCalls calls;
     public final ClosingSteps writes;
@@ -139,12 +140,17 @@ public final class StoreFixture implements AutoCloseable {
         payments = engine.payments;
         paymentIntake = engine.paymentIntake;
         disputes = engine.disputeInbox;
-        refundIntake = engine.refundIntake;
+        refundIntake = new DirectIntake(engine);
         claims = engine.claims;
         calls = engine.fencedCalls;
         writes = new ClosingSteps(engine.fencedWrites);
         cancels = engine.cancellations;
         resolutions = engine.resolutions;
+    }
+
+    /** Cancels the key for its caller, without withdrawing any line of a batch. */
+    public CancellationResult cancel(RefundKey key) {
+        return cancels.cancel(key, Canceller.SHOP);
     }
 
     /** The tests' settings for an engine whose only provider is {@link #LEDGER}. No time limit can run out on a slow machine. */
@@ -280,8 +286,7 @@ public final class StoreFixture implements AutoCloseable {
     }
 
     public static ValidRefundRequest request(String key, String paymentId, Money amount) {
-        return new ValidRefundRequest(
-                new RefundKey(SHOP, new OperationKey(key)), paymentId, amount, ValidRefundRequest.Extras.NONE);
+        return ValidRefundRequest.ofAmount(new RefundKey(SHOP, new OperationKey(key)), paymentId, amount);
     }
 
     /** Accepts a refund of 15.00 EUR, and returns its ID. */

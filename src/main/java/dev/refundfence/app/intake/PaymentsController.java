@@ -10,6 +10,7 @@ import dev.refundfence.engine.books.Payments.StoredPayment;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.evidence.DisputeInbox;
+import dev.refundfence.engine.intake.PaymentCorrections;
 import dev.refundfence.engine.intake.RegistrationResult;
 import dev.refundfence.engine.intake.Registrations;
 import dev.refundfence.engine.report.RefundFilter;
@@ -51,12 +52,19 @@ class PaymentsController {
     static final int MAX_REFUNDS_SHOWN = 100;
 
     private final Registrations registrations;
+    private final PaymentCorrections corrections;
     private final Payments payments;
     private final RefundSearch refunds;
     private final DisputeInbox disputes;
 
-    PaymentsController(Registrations registrations, Payments payments, RefundSearch refunds, DisputeInbox disputes) {
+    PaymentsController(
+            Registrations registrations,
+            PaymentCorrections corrections,
+            Payments payments,
+            RefundSearch refunds,
+            DisputeInbox disputes) {
         this.registrations = registrations;
+        this.corrections = corrections;
         this.payments = payments;
         this.refunds = refunds;
         this.disputes = disputes;
@@ -184,7 +192,7 @@ class PaymentsController {
                 .isEmpty()) {
             throw notFound(paymentId);
         }
-        return toResponse(paymentId, registrations.correct(parseOrThrow(caller.getName(), paymentId, body)));
+        return toResponse(paymentId, corrections.correct(parseOrThrow(caller.getName(), paymentId, body)));
     }
 
     private static ResponseEntity<PaymentResponse> toResponse(String paymentId, RegistrationResult answer) {

@@ -8,30 +8,24 @@ import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.PaymentIds;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.core.Takeover;
-import dev.refundfence.engine.batch.Withdrawals;
-import dev.refundfence.engine.db.PageCursor;
-import dev.refundfence.engine.intake.RefundRequests;
-import dev.refundfence.engine.intake.RejectedRequests;
+import dev.refundfence.engine.Refunds;
+import dev.refundfence.engine.intake.Canceller;
+import dev.refundfence.engine.intake.RequestSource;
 import dev.refundfence.engine.report.QueuePositions;
 import dev.refundfence.engine.report.RefundDetails;
-import dev.refundfence.engine.report.RefundFilter;
 import dev.refundfence.engine.report.RefundQueries;
 import dev.refundfence.engine.report.RefundSearch;
-import dev.refundfence.engine.types.Requester;
 import dev.refundfence.http.Created;
 import dev.refundfence.http.OmittedButNeverNull;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.ProblemWriter;
 import dev.refundfence.http.RequestNonce;
 import dev.refundfence.http.RequestProblem;
-import dev.refundfence.http.SignedRequestFilter;
 import dev.refundfence.http.StrictJson;
 import dev.refundfence.refund.CancellationResult;
 import dev.refundfence.refund.IntakeResult;
 import dev.refundfence.refund.RefundState;
-import dev.refundfence.refund.RejectionCode;
 import dev.refundfence.refund.ValidRefundRequest;
-import dev.refundfence.sql.SeenNonces;
 import dev.refundfence.workflow.contract.RefundRequest;
 import dev.refundfence.workflow.contract.RefundRequestValidator;
 import io.swagger.v3.oas.annotations.Operation;
@@ -42,23 +36,16 @@ import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import jakarta.validation.Valid;
-import jakarta.validation.constraints.Pattern;
 import java.io.IOException;
 import java.security.Principal;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
-import java.util.function.Function;
-import org.hibernate.validator.constraints.Range;
 import org.jspecify.annotations.Nullable;
 import org.springdoc.core.annotations.ParameterObject;
 import org.springframework.http.ResponseEntity;
 import org.springframework.security.access.prepost.PreAuthorize;
-import org.springframework.web.bind.annotation.BindParam;
 import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -68,8 +55,6 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
-import tools.jackson.core.JacksonException;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The refund API. Requests are idempotent, and a caller sees only its own refunds. A request is only stored, and a background loop starts
@@ -85,26 +70,23 @@ class RefundsController {
     private static final String BODY_WAS_PARSED = "refundfence.refundBodyWasParsed";
     private static final String WAIT_APPLIED = "wait=N, if the request was allowed to wait for up to N seconds";
 
-    private final RefundRequests requests;
-    private final RejectedRequests rejectedRequests;
-    private final Withdrawals withdrawals;
-    private final RefundQueries refunds;
+    private final Refunds refunds;
+    private final RejectionRecorder rejections;
+    private final RefundQueries queries;
     private final RefundSearch search;
     private final QueuePositions queuePositions;
     private final WaitingRequests waiting;
 
     RefundsController(
-            RefundRequests requests,
-            RejectedRequests rejectedRequests,
-            Withdrawals withdrawals,
-            RefundQueries refunds,
+            Refunds refunds,
+            RejectionRecorder rejections,
+            RefundQueries queries,
             RefundSearch search,
             QueuePositions queuePositions,
             WaitingRequests waiting) {
-        this.requests = requests;
-        this.rejectedRequests = rejectedRequests;
-        this.withdrawals = withdrawals;
         this.refunds = refunds;
+        this.rejections = rejections;
+        this.queries = queries;
         this.search = search;
         this.queuePositions = queuePositions;
         this.waiting = waiting;
@@ -216,44 +198,25 @@ class RefundsController {
     }
 
     /**
-     * Stores the refund, or returns the one already stored under its idempotency key. To save a commit, it first tries to store the
-     * signature's nonce in the refund's transaction. If that stores nothing, the nonce is stored on its own, or rejected as a replay.
+     * Stores the refund, or returns the one already stored under its idempotency key. Uses up the nonce in either case.
      */
     private RefundResponse accept(RefundRequest refundRequest, @Nullable RequestNonce nonce) {
-        var parsed = RefundRequestValidator.parse(refundRequest);
-        IntakeResult.Accepted withNonce =
-                nonce != null && refundRequest.payment() == null && parsed instanceof RefundRequestValidator.Parsed fine
-                        ? requests.intake()
-                                .tryToAccept(
-                                        fine.request(),
-                                        sql -> SeenNonces.insert(sql, nonce.caller(), nonce.path(), nonce.value()))
-                        : null;
-        if (nonce != null && withNonce == null) {
-            nonce.recordOrReject();
-        } else if (nonce != null) {
-            nonce.markRecorded();
-        }
-        ValidRefundRequest request = switch (parsed) {
+        ValidRefundRequest request = switch (RefundRequestValidator.parse(refundRequest)) {
             case RefundRequestValidator.Parsed fine -> fine.request();
-            case RefundRequestValidator.Rejected wrong ->
-                throw recordRejection(refundRequest, new IntakeResult.Rejected(wrong.code(), wrong.message()));
+            case RefundRequestValidator.Rejected wrong -> {
+                if (nonce != null) {
+                    nonce.recordOrReject();
+                }
+                throw rejections.record(refundRequest, new IntakeResult.Rejected(wrong.code(), wrong.message()));
+            }
         };
-        return switch (withNonce == null ? requests.accept(request, Requester.SHOP) : withNonce) {
+        return switch (refunds.request(request, new RequestSource.Http(nonce == null ? null : new NonceStep(nonce)))) {
             case IntakeResult.Accepted accepted -> RefundResponse.ofNewlyAccepted(request, accepted);
             case IntakeResult.AlreadyAccepted before -> loadResponse(request.key(), true);
-            case IntakeResult.Rejected rejected -> throw recordRejection(refundRequest, rejected);
+            case IntakeResult.Rejected rejected -> throw rejections.record(refundRequest, rejected);
             case IntakeResult.Conflict conflict ->
                 throw new ProblemException(IntakeProblem.OPERATION_KEY_CONFLICT, conflict.message());
         };
-    }
-
-    private ProblemException recordRejection(RefundRequest request, IntakeResult.Rejected rejected) {
-        RefundKey key = RefundRequestValidator.keyIfValid(request);
-        IntakeResult.Rejected answer = key == null
-                ? rejected
-                : rejectedRequests.record(
-                        key, request.paymentId(), request.amountMinor(), request.currency(), rejected);
-        return IntakeProblem.of(answer);
     }
 
     /** Writes the error response. First records a refund request whose body could not be parsed, for example for an amount of 30.5. */
@@ -262,28 +225,11 @@ class RefundsController {
             throws IOException {
         // Only a refund request has a body here, and its caller and key are checked before that is parsed.
         if (problem.code().equals(RequestProblem.BODY_INVALID.word()) && http.getAttribute(BODY_WAS_PARSED) == null) {
-            // The parser's message is not stored, because it may quote personal data.
-            var malformed = new IntakeResult.Rejected(
-                    RejectionCode.BODY_INVALID,
-                    "body: the JSON is invalid, or a field is missing, unknown or of the wrong type; the HTTP response had the details");
             RefundKey key = parseKey(http.getUserPrincipal().getName(), http.getHeader(IDEMPOTENCY_KEY));
-            IntakeResult.Rejected answer =
-                    rejectedRequests.record(key, paymentIdIfReadable(http), null, null, malformed);
-            if (answer.code() == RejectionCode.OPERATION_KEY_CANCELLED) {
-                ProblemWriter.write(response, IntakeProblem.of(answer));
-                return;
-            }
+            ProblemWriter.write(response, rejections.recordMalformed(key, http, problem));
+            return;
         }
         ProblemWriter.write(response, problem);
-    }
-
-    private static @Nullable String paymentIdIfReadable(HttpServletRequest http) {
-        try {
-            byte[] body = (byte[]) http.getAttribute(SignedRequestFilter.BODY_ATTRIBUTE);
-            return JsonMapper.shared().readTree(body).path("payment_id").asString("");
-        } catch (JacksonException notJson) {
-            return null;
-        }
     }
 
     /** Retrieves a refund. If the refund is waiting to be sent, the response includes its queue position. */
@@ -291,7 +237,7 @@ class RefundsController {
     @Operation(operationId = "getRefund", summary = "Get a refund")
     RefundResponse show(Principal caller, @PathVariable String operationKey) {
         RefundKey key = parseKey(caller.getName(), operationKey);
-        RefundQueries.RefundWithExtras found = orNotFound(refunds.find(key), operationKey);
+        RefundQueries.RefundWithExtras found = orNotFound(queries.find(key), operationKey);
         return RefundResponse.of(found, false, queuePositions.find(found.refund()));
     }
 
@@ -299,14 +245,14 @@ class RefundsController {
     @GetMapping("/{operationKey}/history")
     @Operation(operationId = "getRefundHistory", summary = "Get a refund's state changes, calls and evidence")
     HistoryResponse showHistory(Principal caller, @PathVariable String operationKey) {
-        RefundDetails details = refunds.details(parseKey(caller.getName(), operationKey));
+        RefundDetails details = queries.details(parseKey(caller.getName(), operationKey));
         return HistoryResponse.of(orNotFound(details, operationKey));
     }
 
     /** Lists refunds, newest first. */
     @GetMapping
     @Operation(operationId = "listRefunds", summary = "List refunds, newest first")
-    RefundPage list(Principal caller, @Valid @ParameterObject ListParameters query) {
+    RefundPage list(Principal caller, @Valid @ParameterObject RefundListParameters query) {
         RefundSearch.Page found = search.page(query.toFilter(caller.getName()), query.parseCursor(), query.pageSize());
         return new RefundPage(
                 found.items().stream()
@@ -324,7 +270,7 @@ class RefundsController {
     @Operation(operationId = "cancelRefund", summary = "Cancel a refund that cannot have been paid")
     CancelResponse cancel(Principal caller, @PathVariable String operationKey) {
         RefundKey key = parseKey(caller.getName(), operationKey);
-        return switch (withdrawals.cancel(key)) {
+        return switch (refunds.cancel(key, Canceller.SHOP)) {
             case CancellationResult.Cancelled cancelled -> toCancelResponse(key, null);
             case CancellationResult.CancelledBeforeRequest tombstone ->
                 toCancelResponse(key, tombstone.isTakenOver() ? Takeover.CODE : null);
@@ -366,7 +312,7 @@ class RefundsController {
             @Nullable RefundResponse refund) {}
 
     private CancelResponse toCancelResponse(RefundKey key, @Nullable String failureCode) {
-        RefundQueries.RefundWithExtras refund = refunds.find(key);
+        RefundQueries.RefundWithExtras refund = queries.find(key);
         return new CancelResponse(
                 key.operationKey().value(),
                 RefundState.CANCELLED.word(),
@@ -375,7 +321,7 @@ class RefundsController {
     }
 
     private RefundResponse loadResponse(RefundKey key, boolean replayed) {
-        RefundQueries.RefundWithExtras refund = Objects.requireNonNull(refunds.find(key), "refunds are never deleted");
+        RefundQueries.RefundWithExtras refund = Objects.requireNonNull(queries.find(key), "refunds are never deleted");
         return RefundResponse.of(refund, replayed);
     }
 
@@ -409,94 +355,4 @@ class RefundsController {
      *     short or empty even though more pages follow.
      */
     record RefundPage(List<RefundResponse> items, @Nullable String nextCursor) {}
-
-    /**
-     * The query parameters of the refund list.
-     *
-     * @param state Only return refunds in this state.
-     * @param paymentId Only return refunds of this payment.
-     * @param provider Only return refunds for this provider.
-     * @param providerRefundId Only return the refund with this provider refund ID.
-     * @param bankReference Only return refunds with this bank reference.
-     * @param batchId Only return refunds from this batch.
-     * @param createdFrom Only return refunds accepted at or after this time. Use a UTC date such as 2026-06-14, or a timestamp such as
-     *     2026-06-14T09:30:00Z.
-     * @param createdBefore Only return refunds accepted before this time, in the same format as {@code created_from}.
-     * @param limit The page size, from 1 to 500. Defaults to 100.
-     * @param cursor The {@code next_cursor} from the previous page.
-     */
-    record ListParameters(
-            @Nullable RefundState state,
-
-            @BindParam("payment_id")
-            @Pattern(regexp = "^" + PaymentIds.FORMAT_REGEX + "$", message = "must be " + PaymentIds.FORMAT_DESCRIPTION)
-            @Nullable
-            String paymentId,
-
-            @Pattern(regexp = KEY, message = "must be a provider's name") @Nullable
-            String provider,
-
-            @BindParam("provider_refund_id")
-            @Pattern(regexp = "^[!-~]{1,255}$", message = "must be 1 to 255 printable characters without spaces")
-            @Nullable
-            String providerRefundId,
-
-            @BindParam("bank_reference")
-            @Pattern(regexp = "^[ -~]{1,255}$", message = "must be 1 to 255 printable characters")
-            @Nullable
-            String bankReference,
-
-            @BindParam("batch_id") @Nullable Long batchId,
-
-            @BindParam("created_from") @Pattern(regexp = TIME, message = TIME_RULE) @Nullable
-            String createdFrom,
-
-            @BindParam("created_before") @Pattern(regexp = TIME, message = TIME_RULE) @Nullable
-            String createdBefore,
-
-            @Range(min = 1, max = 500, message = "must be from {min} to {max}") @Nullable
-            Integer limit,
-
-            @Nullable String cursor) {
-
-        private static final String KEY = "^" + OperationKey.FORMAT_REGEX + "$";
-        // Only the years 1000 to 2999: Instant.parse also accepts years that the database cannot compare.
-        private static final String TIME = "^[12][0-9]{3}-.*$";
-        private static final String TIME_RULE = "must look like 2026-06-14 or 2026-06-14T09:30:00Z";
-
-        RefundFilter toFilter(String caller) {
-            var ids = new RefundFilter.Ids(paymentId, providerRefundId, bankReference, batchId);
-            Instant from = parseTime(createdFrom, "created_from");
-            Instant before = parseTime(createdBefore, "created_before");
-            return new RefundFilter(
-                    null, state == null ? Set.of() : Set.of(state), provider, caller, null, false, from, before, ids);
-        }
-
-        private static @Nullable Instant parseTime(@Nullable String text, String name) {
-            return parseOrThrow(
-                    text,
-                    given -> Instant.parse(given.contains("T") ? given : given + "T00:00:00Z"),
-                    name + " " + TIME_RULE);
-        }
-
-        /** The parsed cursor; null for the first page. */
-        @Nullable
-        PageCursor parseCursor() {
-            return parseOrThrow(
-                    cursor, PageCursor::parse, "cursor must be the next_cursor from the previous page, or be omitted");
-        }
-
-        int pageSize() {
-            return limit == null ? 100 : limit;
-        }
-
-        private static <T> @Nullable T parseOrThrow(
-                @Nullable String text, Function<String, T> parser, String errorMessage) {
-            try {
-                return text == null ? null : parser.apply(text);
-            } catch (IllegalArgumentException | DateTimeParseException unreadable) {
-                throw new ProblemException(RequestProblem.PARAMETER_INVALID, errorMessage);
-            }
-        }
-    }
 }

@@ -1,16 +1,16 @@
 package dev.refundfence.app.operator;
 
+import dev.refundfence.engine.Refunds;
 import dev.refundfence.engine.db.VisibleCallers;
-import dev.refundfence.engine.intake.RefundRequests;
+import dev.refundfence.engine.intake.RequestSource;
 import dev.refundfence.engine.review.Reviews;
-import dev.refundfence.engine.types.Requester;
-import dev.refundfence.engine.types.UnpaidItem;
 import dev.refundfence.refund.IntakeResult;
 import dev.refundfence.refund.RefundStatus;
 import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.workflow.contract.RefundRequest;
 import dev.refundfence.workflow.contract.RefundRequestValidator;
 import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -20,15 +20,10 @@ import org.springframework.stereotype.Component;
  */
 @Component
 public final class RefundRequestService {
-    private final RefundRequests requests;
+    private final Refunds refunds;
 
-    RefundRequestService(RefundRequests requests) {
-        this.requests = requests;
-    }
-
-    /** A copy for a refund that takes the place of this inbox item. */
-    public RefundRequestService madeFrom(UnpaidItem item) {
-        return new RefundRequestService(requests.madeFrom(item));
+    RefundRequestService(Refunds refunds) {
+        this.refunds = refunds;
     }
 
     /**
@@ -44,21 +39,7 @@ public final class RefundRequestService {
             @Nullable String reason,
             boolean all,
             @Nullable Long seenRefundableMinor,
-            @Nullable Map<String, Object> providerFields) {
-
-        /** Without provider fields. */
-        public OperatorRefund(
-                String caller,
-                String operationKey,
-                String paymentId,
-                long amountMinor,
-                String currency,
-                @Nullable String reason,
-                boolean all,
-                @Nullable Long seenRefundableMinor) {
-            this(caller, operationKey, paymentId, amountMinor, currency, reason, all, seenRefundableMinor, null);
-        }
-    }
+            @Nullable Map<String, Object> providerFields) {}
 
     /**
      * The result of an operator's refund request.
@@ -77,18 +58,18 @@ public final class RefundRequestService {
             @Nullable String detail,
             @Nullable Long refundableMinor) {}
 
-    /** Requests the refund. It waits for a second approval, unless the approval limits exempt it. A dry run stores nothing. */
-    public RequestResult request(OperatorRefund refund, boolean dryRun, String operator) {
-        return request(requests, refund, dryRun, operator);
+    /** Requests the refund. It waits for a second approval, unless the approval limits exempt it. */
+    public RequestResult request(OperatorRefund refund, RequestSource.Operator operator) {
+        return validateAndRun(refund, request -> refunds.request(request, operator));
     }
 
-    /** Requests a refund that waits for another operator's approval whatever its amount. */
-    public RequestResult requestApproval(OperatorRefund refund, String operator) {
-        return request(requests.alwaysRequiringApproval(), refund, false, operator);
+    /** A dry run of {@link #request}, which stores nothing. */
+    public RequestResult preview(OperatorRefund refund, RequestSource.Operator operator) {
+        return validateAndRun(refund, request -> refunds.preview(request, operator));
     }
 
-    private static RequestResult request(
-            RefundRequests requests, OperatorRefund refund, boolean dryRun, String operator) {
+    private static RequestResult validateAndRun(
+            OperatorRefund refund, Function<ValidRefundRequest, IntakeResult> action) {
         if (!VisibleCallers.isVisible(refund.caller())) {
             throw CallerAccessInterceptor.accessDenied();
         }
@@ -109,11 +90,7 @@ public final class RefundRequestService {
             case RefundRequestValidator.Rejected wrong ->
                 rejected(refund, wrong.code().word(), wrong.message(), null);
             case RefundRequestValidator.Parsed(ValidRefundRequest request) ->
-                toRequestResult(
-                        refund,
-                        dryRun
-                                ? requests.intake().preview(request, operator)
-                                : requests.accept(request, new Requester.Operator(operator)));
+                toRequestResult(refund, action.apply(request));
         };
     }
 

@@ -10,6 +10,7 @@ import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.batch.BatchLine;
 import dev.refundfence.engine.batch.BatchUploads;
+import dev.refundfence.engine.intake.RequestSource;
 import dev.refundfence.engine.review.rules.Subject;
 import dev.refundfence.refund.IntakeResult;
 import dev.refundfence.refund.RejectionCode;
@@ -31,7 +32,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerMapping;
 
-/** An operator of the caller {@code outlet} neither sees nor changes anything of {@code shop}, on any route of the desk and the operator API. */
+/**
+ * An operator of the caller {@code outlet} neither sees nor changes anything of {@code shop}, on any route of the desk and the operator
+ * API.
+ */
 @Tag("service")
 @Tag("slow")
 class CallerAccessTest {
@@ -279,8 +283,8 @@ class CallerAccessTest {
 
         Scene() {
             var line = new RefundRequestService.OperatorRefund(
-                    "shop", asked, payment, 100, "EUR", "goodwill", false, null);
-            desk.context.getBean(RefundRequestService.class).request(line, false, "ann");
+                    "shop", asked, payment, 100, "EUR", "goodwill", false, null, null);
+            desk.context.getBean(RefundRequestService.class).request(line, RequestSource.operator("ann"));
             values.put("returned", "" + store.returned(store.closedAsSucceeded().jobId()));
             values.put("batch", upload("state = 'checked'"));
         }

@@ -16,6 +16,7 @@ import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.books.Payment;
 import dev.refundfence.engine.intake.RefundIntake;
+import dev.refundfence.engine.intake.RequestSource;
 import dev.refundfence.engine.worker.Claims;
 import dev.refundfence.engine.worker.WorkerSteps;
 import dev.refundfence.fake.FakeStripe;
@@ -177,7 +178,10 @@ class TimerBurstIT {
                         key("pending-" + number),
                         capturePayment(),
                         AMOUNT,
-                        new ValidRefundRequest.Extras(null, Map.of(), BULK)))
+                        new ValidRefundRequest.Extras(null, Map.of(), BULK, Map.of()),
+                        null,
+                        false,
+                        null))
                 .toList();
         try (ConfigurableApplicationContext application = InJvmApplication.start(stack.applicationVariables())) {
             application.getBean(Dispatcher.class).stop();
@@ -187,7 +191,7 @@ class TimerBurstIT {
             inParallel(refunds, refund -> {
                 register(refund.paymentId());
                 stripe.setInitialStatus(refund.paymentId(), "pending");
-                intake.accept(refund);
+                intake.accept(refund, RequestSource.HTTP);
                 Fence fence =
                         claims.claim(refund.key(), UUID.randomUUID(), UNLIMITED).fence();
                 steps.write(fence, steps.call(fence, NextAction.SEND).verdict());

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.activity.WorkflowCancels;
 import dev.refundfence.app.metrics.RefundScene;
 import dev.refundfence.app.temporal.RealTemporal;
+import dev.refundfence.engine.intake.Canceller;
 import dev.refundfence.services.Waits;
 import dev.refundfence.workflow.contract.RefundSearchAttributes;
 import dev.refundfence.workflow.contract.RefundStarts;
@@ -35,7 +36,7 @@ class WaitingRunsTest {
     private final WaitingRuns waitingRuns = new WaitingRuns(
             scene.openRefunds,
             scene.engine.rejectedRequests,
-            new WorkflowCancels(scene.engine.withdrawals),
+            new WorkflowCancels(scene.engine.refunds),
             temporal.client(),
             1);
 
@@ -53,7 +54,7 @@ class WaitingRunsTest {
     void terminated_workflow_is_replaced_only_if_refund_is_unfinished() {
         long open = jobs.getFirst();
         long cancelled = jobs.getLast();
-        scene.engine.withdrawals.cancel(scene.key(cancelled));
+        scene.engine.refunds.cancel(scene.key(cancelled), Canceller.SHOP);
         jobs.forEach(this::startRunThatShowsAHold);
         jobs.forEach(job -> run(job).terminate("a mistake"));
         awaitListed("Terminated");

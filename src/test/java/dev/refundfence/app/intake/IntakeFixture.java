@@ -76,6 +76,7 @@ final class IntakeFixture implements AutoCloseable {
         CallersDocument.class,
         PaymentsController.class,
         RefundsController.class,
+        RejectionRecorder.class,
         WaitingRequests.class,
         OutcomesController.class,
         BatchesController.class,

@@ -19,6 +19,7 @@ import dev.refundfence.engine.db.Databases;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.dispatch.Admissions;
 import dev.refundfence.engine.dispatch.PermitBalances;
+import dev.refundfence.engine.intake.RequestSource;
 import dev.refundfence.engine.refund.rules.CallResult;
 import dev.refundfence.engine.types.BeginCallResult;
 import dev.refundfence.engine.worker.Claims;
@@ -90,11 +91,10 @@ public final class RefundScene {
     }
 
     IntakeResult ask(String name, String payment, long minor) {
-        return engine.refundIntake.accept(new ValidRefundRequest(
-                new RefundKey(SHOP, new OperationKey(name)),
-                payment,
-                new Money(minor, "TWD"),
-                ValidRefundRequest.Extras.NONE));
+        return engine.refunds.request(
+                ValidRefundRequest.ofAmount(
+                        new RefundKey(SHOP, new OperationKey(name)), payment, new Money(minor, "TWD")),
+                RequestSource.HTTP);
     }
 
     public RefundKey key(long jobId) {
@@ -114,7 +114,7 @@ public final class RefundScene {
                 admissions,
                 balances,
                 engine.outflowCalls,
-                new WorkflowCancels(engine.withdrawals),
+                new WorkflowCancels(engine.refunds),
                 client,
                 new TaskWatch(System::nanoTime));
     }

@@ -9,6 +9,7 @@ import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.db.HeldStep;
 import dev.refundfence.engine.intake.RefundIntake;
+import dev.refundfence.engine.intake.RequestSource;
 import dev.refundfence.engine.worker.Claims;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.ValidRefundRequest;
@@ -22,7 +23,7 @@ public record StalledWorker(RefundIntake intake, Claims claims) {
     public Fence acceptAndClaim(String caller, String operationKey, String payment, Money amount) {
         RefundKey key = new RefundKey(new Caller(caller), new OperationKey(operationKey));
         try (HeldStep workflow = HeldStep.of(caller, operationKey, "claim")) {
-            intake.accept(new ValidRefundRequest(key, payment, amount, ValidRefundRequest.Extras.NONE));
+            intake.accept(ValidRefundRequest.ofAmount(key, payment, amount), RequestSource.HTTP);
             var answer = claims.claim(key, UUID.randomUUID(), UNLIMITED);
             assertThat(answer.fence()).as("%s", answer).isNotNull();
             return answer.fence();

@@ -97,9 +97,8 @@ class WorkersTest {
     private RefundActivitiesImpl activities() {
 
         return new RefundActivitiesImpl(
-                new WorkflowRequests(
-                        new RequestVerifier(Map.of(), false), engine.refundRequests, engine.rejectedRequests),
-                new WorkflowCancels(engine.withdrawals),
+                new WorkflowRequests(new RequestVerifier(Map.of(), false), engine.refunds, engine.rejectedRequests),
+                new WorkflowCancels(engine.refunds),
                 scene.claims,
                 scene.admissions,
                 scene.balances,

@@ -12,6 +12,8 @@ import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.books.Payment;
 import dev.refundfence.engine.db.Databases;
 import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.intake.Canceller;
+import dev.refundfence.engine.intake.RequestSource;
 import dev.refundfence.engine.worker.ScriptedGateway;
 import dev.refundfence.http.webhook.Receiver;
 import dev.refundfence.http.webhook.Relay;
@@ -50,12 +52,18 @@ final class OutboxScene implements AutoCloseable {
         engine.paymentIntake.register(new Payment(
                 SHOP, "pay-" + key, new Payment.ProviderRef("ledger", "default", "w/" + key), new Money(1500, "TWD")));
         RefundKey refund = new RefundKey(SHOP, new OperationKey(key));
-        engine.refundIntake.accept(new ValidRefundRequest(
-                refund,
-                "pay-" + key,
-                new Money(1500, "TWD"),
-                new ValidRefundRequest.Extras("Ann Lee wants it", Map.of("mail", "ann@example.org"), false)));
-        engine.cancellations.cancel(refund);
+        engine.refunds.request(
+                new ValidRefundRequest(
+                        refund,
+                        "pay-" + key,
+                        new Money(1500, "TWD"),
+                        new ValidRefundRequest.Extras(
+                                "Ann Lee wants it", Map.of("mail", "ann@example.org"), false, Map.of()),
+                        null,
+                        false,
+                        null),
+                RequestSource.HTTP);
+        engine.refunds.cancel(refund, Canceller.SHOP);
     }
 
     /** Adds one event to each of that many refunds, with the data {@code {"job":7,"number":1}}. */

@@ -14,6 +14,7 @@ import dev.refundfence.engine.Engine;
 import dev.refundfence.engine.db.DatabaseLogin;
 import dev.refundfence.engine.db.Databases;
 import dev.refundfence.engine.evidence.StoreOutcome;
+import dev.refundfence.engine.intake.RequestSource;
 import dev.refundfence.engine.refund.rules.CallResult;
 import dev.refundfence.engine.types.BeginCallResult;
 import dev.refundfence.engine.worker.FencedCalls;
@@ -87,7 +88,7 @@ record LateWorkerDemo(Stack stack, DemoLedger ledger, ApplicationTables tables, 
         FencedCalls calls = workerA.fencedCalls;
         // B's dispatcher reads this table before it hands out any refund. So B waits until A has claimed and sent.
         owner.execute("LOCK TABLES provider_rate_limits WRITE");
-        workerA.refundIntake.accept(new ValidRefundRequest(key, PAYMENT_ID, AMOUNT, ValidRefundRequest.Extras.NONE));
+        workerA.refunds.request(ValidRefundRequest.ofAmount(key, PAYMENT_ID, AMOUNT), RequestSource.HTTP);
         ClaimResult claim = workerA.claims.claim(key, UUID.randomUUID(), UNLIMITED);
         Fence fence = Objects.requireNonNull(claim.fence());
         FencedCalls.PreparedRead prepared = Objects.requireNonNull(calls.prepareRead(fence));

@@ -4,6 +4,7 @@ import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.core.Sha256;
+import dev.refundfence.engine.Refunds;
 import dev.refundfence.engine.batch.Batch;
 import dev.refundfence.engine.batch.BatchLine;
 import dev.refundfence.engine.batch.BatchReports;
@@ -13,6 +14,7 @@ import dev.refundfence.engine.batch.Batches.Actor;
 import dev.refundfence.engine.batch.LineResult;
 import dev.refundfence.engine.batch.LineWarning;
 import dev.refundfence.engine.batch.Withdrawals;
+import dev.refundfence.engine.intake.Canceller;
 import dev.refundfence.engine.types.BatchPauseReason;
 import dev.refundfence.engine.types.BatchState;
 import dev.refundfence.refund.CancellationResult;
@@ -28,6 +30,7 @@ final class BatchDesk {
     private final Product product;
     private final Batches batches;
     private final BatchReports reports;
+    private final Refunds refunds;
     private final Withdrawals withdrawals;
     private int uploads;
 
@@ -35,6 +38,7 @@ final class BatchDesk {
         this.product = product;
         batches = product.engine.batches;
         reports = product.engine.batchReports;
+        refunds = product.engine.refunds;
         withdrawals = product.engine.withdrawals;
     }
 
@@ -144,13 +148,13 @@ final class BatchDesk {
     /** The shop cancels the key that its file lists. Returns whether the line is withdrawn, as do the next two methods. */
     boolean cancelKey(String key) {
         product.tick();
-        return isCancelled(withdrawals.cancel(new RefundKey(Product.SHOP, new OperationKey(key))));
+        return isCancelled(refunds.cancel(new RefundKey(Product.SHOP, new OperationKey(key)), Canceller.SHOP));
     }
 
     boolean cancelKeyAsOperator(String key) {
         product.tick();
         return isCancelled(
-                withdrawals.cancelAsOperator(new RefundKey(Product.SHOP, new OperationKey(key)), Desk.FIRST));
+                refunds.cancel(new RefundKey(Product.SHOP, new OperationKey(key)), new Canceller.Operator(Desk.FIRST)));
     }
 
     /** An operator withdraws a checked line on its page. */

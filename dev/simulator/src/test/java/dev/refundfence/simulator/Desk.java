@@ -9,6 +9,7 @@ import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl;
+import dev.refundfence.engine.intake.Canceller;
 import dev.refundfence.engine.report.RefundDetails;
 import dev.refundfence.engine.report.WorkList;
 import dev.refundfence.engine.review.OperatorPermissions;
@@ -368,7 +369,8 @@ final class Desk {
     /** Returns whether the refund is cancelled. */
     boolean cancel(Request request) {
         product.tick();
-        return engine.withdrawals.cancelAsOperator(Product.key(request), FIRST) instanceof CancellationResult.Cancelled;
+        return engine.refunds.cancel(Product.key(request), new Canceller.Operator(FIRST))
+                instanceof CancellationResult.Cancelled;
     }
 
     /** The balance that the payment's page shows. */

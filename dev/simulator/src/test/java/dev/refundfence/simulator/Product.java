@@ -15,12 +15,13 @@ import dev.refundfence.engine.books.Payments;
 import dev.refundfence.engine.books.rules.Backoff;
 import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl;
 import dev.refundfence.engine.evidence.WebhookInbox;
+import dev.refundfence.engine.intake.Canceller;
 import dev.refundfence.engine.intake.RegistrationResult;
+import dev.refundfence.engine.intake.RequestSource;
 import dev.refundfence.engine.refund.Schedule;
 import dev.refundfence.engine.report.ConsistencyCheck;
 import dev.refundfence.engine.types.HoldReason;
 import dev.refundfence.engine.types.Policy;
-import dev.refundfence.engine.types.Requester;
 import dev.refundfence.engine.types.WaitsFor;
 import dev.refundfence.engine.worker.ClosingSteps;
 import dev.refundfence.engine.worker.FencedCalls;
@@ -68,8 +69,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * The product as callers, providers and Temporal reach it. This class, {@link Desk}, {@link BatchDesk} and {@link Stage} are the only ones that know the
- * store. They translate and wire as the application does, and check nothing.
+ * The product as callers, providers and Temporal reach it. This class, {@link Desk}, {@link BatchDesk} and {@link Stage} are the only ones
+ * that know the store. They translate and wire as the application does, and check nothing.
  */
 class Product {
 
@@ -323,7 +324,7 @@ class Product {
     /** As {@link #register}, for the shop. */
     String correct(Registration right) {
         tick();
-        return rejection(registering(() -> engine.registrations.correct(request(Asker.SHOP, right, false))));
+        return rejection(registering(() -> engine.paymentCorrections.correct(request(Asker.SHOP, right, false))));
     }
 
     private static String rejection(RegistrationResult answer) {
@@ -360,8 +361,8 @@ class Product {
                 payment,
                 request.isForAll,
                 seenBalance(request));
-        Requester requester = operator == null ? Requester.SHOP : new Requester.Operator(operator);
-        return switch (registering(() -> engine.refundRequests.accept(asked, requester))) {
+        RequestSource source = operator == null ? RequestSource.HTTP : RequestSource.operator(operator);
+        return switch (registering(() -> engine.refunds.request(asked, source))) {
             case IntakeResult.Rejected rejected ->
                 switch (rejected.code()) {
                     case DAILY_LIMIT_EXCEEDED -> Acceptance.OVER_DAILY_LIMIT;
@@ -387,13 +388,13 @@ class Product {
 
     Cancellation cancel(Request request) {
         tick();
-        return cancellation(engine.withdrawals.cancel(key(request)));
+        return cancellation(engine.refunds.cancel(key(request), Canceller.SHOP));
     }
 
     /** The workflow's step {@code cancel}. A claim must follow, because nothing else tells the workflow that its refund has closed. */
     Cancellation cancelFromWorkflow(Request request) {
         tick();
-        return cancellation(engine.withdrawals.cancelFromWorkflow(key(request)));
+        return cancellation(engine.refunds.cancel(key(request), Canceller.WORKFLOW));
     }
 
     private static Cancellation cancellation(CancellationResult answer) {

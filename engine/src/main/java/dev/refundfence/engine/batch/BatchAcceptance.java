@@ -13,8 +13,8 @@ import dev.refundfence.engine.books.Outflows;
 import dev.refundfence.engine.books.Payments.StoredPayment;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.db.Tx;
+import dev.refundfence.engine.intake.LineIntake;
 import dev.refundfence.engine.intake.PaymentIntake;
-import dev.refundfence.engine.intake.RefundIntake;
 import dev.refundfence.engine.intake.RegistrationResult;
 import dev.refundfence.engine.refund.Jobs;
 import dev.refundfence.engine.refund.Refund;
@@ -40,8 +40,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Turns the checked lines of a started batch into refunds, each shortly before its send. For example, at a provider that allows ten
- * refunds a second, only forty of a file's 100,000 lines are in flight at any time. A cancel then leaves all other keys unused. If money has left
- * the payment since the check, the gate decides whether the refund is a possible duplicate.
+ * refunds a second, only forty of a file's 100,000 lines are in flight at any time. A cancel then leaves all other keys unused. If money
+ * has left the payment since the check, the gate decides whether the refund is a possible duplicate.
  *
  * <p>A line waits for its provider in {@code batch_verdicts.waiting_at}. One transaction clears that column and stores the line's refund,
  * under the lock of the batch's row. So no line is accepted twice, or after a pause. Used for one step, by one thread.
@@ -50,7 +50,7 @@ import org.jspecify.annotations.Nullable;
  */
 record BatchAcceptance(
         Transactions transactions,
-        RefundIntake intake,
+        LineIntake intake,
         PaymentIntake paymentIntake,
         ProviderAccess providers,
         BatchesRecord batch) {
@@ -234,7 +234,7 @@ record BatchAcceptance(
     private boolean storeRefundOrRejection(Tx tx, CheckedLine line, @Nullable RegistrationResult registration) {
         var requester = new Requester.Batch(batch.getId(), batch.getUploadedBy(), batch.getApprovedBy() != null);
 
-        switch (intake.acceptPreviewed(tx, toRefundRequest(line), requester, confirmedMinor(tx, line.checked()))) {
+        switch (intake.accept(tx, toRefundRequest(line), requester, confirmedMinor(tx, line.checked()))) {
             case IntakeResult.Accepted accepted -> {}
             // The key had a tombstone, so the line has become a cancelled refund of this batch.
             case IntakeResult.AlreadyAccepted own

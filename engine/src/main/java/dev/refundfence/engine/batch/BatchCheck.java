@@ -21,10 +21,10 @@ import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.Inserts;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.db.Tx;
+import dev.refundfence.engine.intake.LineIntake;
 import dev.refundfence.engine.intake.PaymentPreviews;
 import dev.refundfence.engine.intake.PaymentPreviews.FetchResult;
 import dev.refundfence.engine.intake.RefreshResult;
-import dev.refundfence.engine.intake.RefundIntake;
 import dev.refundfence.engine.intake.RegistrationResult;
 import dev.refundfence.engine.intake.RegistrationResult.RejectedException;
 import dev.refundfence.engine.intake.RejectionMessages;
@@ -83,7 +83,7 @@ final class BatchCheck {
     private static final int MAX_UNREADABLE = 10;
 
     private final Transactions transactions;
-    private final RefundIntake intake;
+    private final LineIntake intake;
     private final ProviderAccess providers;
     private final BatchesRecord batch;
     private final Caller caller;
@@ -95,7 +95,7 @@ final class BatchCheck {
     private final Set<String> paymentsComparedWithProvider = new HashSet<>();
     private boolean needsApproval;
 
-    BatchCheck(Transactions transactions, RefundIntake intake, ProviderAccess providers, BatchesRecord batch) {
+    BatchCheck(Transactions transactions, LineIntake intake, ProviderAccess providers, BatchesRecord batch) {
         this.transactions = transactions;
         this.intake = intake;
         this.providers = providers;

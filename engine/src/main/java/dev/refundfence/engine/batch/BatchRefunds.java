@@ -95,7 +95,7 @@ final class BatchRefunds {
 
         int cancelled = 0;
         for (long id : candidates) {
-            CancellationResult result = cancellations.cancelAsRequester(id, "batch " + batchId, BATCH_CANCELLED);
+            CancellationResult result = cancellations.cancelById(id, "batch " + batchId, BATCH_CANCELLED);
             if (result instanceof CancellationResult.Cancelled && ++cancelled == CANCELS_PER_STEP) {
                 break;
             }

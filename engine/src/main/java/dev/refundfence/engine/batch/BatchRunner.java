@@ -6,8 +6,8 @@ import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.RecoveryMode;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.intake.Cancellations;
+import dev.refundfence.engine.intake.LineIntake;
 import dev.refundfence.engine.intake.PaymentIntake;
-import dev.refundfence.engine.intake.RefundIntake;
 import dev.refundfence.engine.refund.Transitions;
 import dev.refundfence.engine.schema.tables.records.BatchesRecord;
 import dev.refundfence.engine.types.BatchState;
@@ -37,7 +37,7 @@ public final class BatchRunner {
             .and(BATCHES.CHANGED_AT.lt(DatabaseClock.nowPlus(PREVIEW_LIFETIME.negated())));
 
     private final Transactions transactions;
-    private final RefundIntake intake;
+    private final LineIntake intake;
     private final PaymentIntake paymentIntake;
     private final Cancellations cancellations;
     private final BatchUploads uploads;
@@ -48,7 +48,7 @@ public final class BatchRunner {
     /** Other runners leave a batch alone for {@code lease} after this one has advanced it. That saves work; safety does not need it. */
     public BatchRunner(
             Transactions transactions,
-            RefundIntake intake,
+            LineIntake intake,
             PaymentIntake paymentIntake,
             Cancellations cancellations,
             BatchUploads uploads,
@@ -64,9 +64,9 @@ public final class BatchRunner {
     }
 
     /**
-     * Checks one chunk of each uploaded batch, deletes one chunk of each abandoned upload, and cancels old previews. May wait for providers.
-     * Returns whether any batch made progress, so that the next call should follow at once. Throws only if the batches
-     * cannot be listed.
+     * Checks one chunk of each uploaded batch, deletes one chunk of each abandoned upload, and cancels old previews. May wait for
+     * providers. Returns whether any batch made progress, so that the next call should follow at once. Throws only if the batches cannot be
+     * listed.
      */
     public boolean checkUploadedBatches() {
         return stepEachBatch(
@@ -112,8 +112,8 @@ public final class BatchRunner {
     }
 
     /**
-     * Counts the {@link UnpaidLines} of each batch that submits no more lines, until it has neither those nor open refunds. Reads all lines of
-     * those batches, which takes seconds for 100,000. Returns whether any count has changed.
+     * Counts the {@link UnpaidLines} of each batch that submits no more lines, until it has neither those nor open refunds. Reads all lines
+     * of those batches, which takes seconds for 100,000. Returns whether any count has changed.
      */
     public boolean countUnpaidLines() {
         List<BatchesRecord> counted = transactions.read(tx -> tx.selectFrom(BATCHES)

@@ -7,12 +7,12 @@ import static dev.refundfence.engine.schema.Tables.BATCH_VERDICTS;
 import dev.refundfence.core.Caller;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.engine.db.OperatorActions;
 import dev.refundfence.engine.db.RecoveryModeException;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.db.Tx;
 import dev.refundfence.engine.db.VisibleCallers;
 import dev.refundfence.engine.intake.Cancellations;
+import dev.refundfence.engine.intake.Canceller;
 import dev.refundfence.engine.refund.Jobs;
 import dev.refundfence.engine.refund.Refund;
 import dev.refundfence.engine.schema.tables.records.BatchLinesRecord;
@@ -23,15 +23,13 @@ import dev.refundfence.engine.types.LineVerdict;
 import dev.refundfence.refund.CancellationResult;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Function;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Cancels one operation key for good, whether or not a batch lists it. For example, a customer takes a voucher while the batch is paused,
+ * Keeps every batch from paying a cancelled operation key. For example, a customer takes a voucher while the batch is paused,
  * and the shop cancels that ticket's key. The line is then <em>withdrawn</em>: no file can pay it any more.
  *
- * <p>This is the core's {@link Cancellations}, which also stops a key that has no refund yet. If a batch would pay the key under a
+ * <p>{@link Cancellations} cancels the key itself, even if it has no refund yet. If a batch would pay the key under a
  * {@linkplain SuccessorKeys successor}, that is cancelled too, and the result is about the successor. Each method is idempotent, and throws
  * {@link RecoveryModeException} in recovery mode. Thread-safe.
  */
@@ -43,34 +41,6 @@ public final class Withdrawals {
     public Withdrawals(Transactions transactions, Cancellations cancellations) {
         this.transactions = transactions;
         this.cancellations = cancellations;
-    }
-
-    /** As {@link Cancellations#cancel(RefundKey)}. */
-    public CancellationResult cancel(RefundKey key) {
-        return withdrawLines(key, cancellations.cancel(key), cancellations::cancel);
-    }
-
-    /** As {@link Cancellations#cancelAsOperator}, but a key that a batch lists is known even without a refund. */
-    public CancellationResult cancelAsOperator(RefundKey key, String operator) {
-        CancellationResult result = cancellations.cancelAsOperator(key, operator);
-        return withdrawLines(key, result, next -> cancelAndAudit(next, operator, null, null));
-    }
-
-    /** As {@link Cancellations#dismissRejected}. */
-    public boolean dismissRejected(RefundKey key, String operator, String reason) {
-        boolean isDismissed = cancellations.dismissRejected(key, operator, reason);
-        if (isDismissed) {
-            withdrawLines(key, new CancellationResult.CancelledBeforeRequest(true), cancellations::cancel);
-        }
-        return isDismissed;
-    }
-
-    /** As {@link Cancellations#cancelFromWorkflow}. */
-    public CancellationResult cancelFromWorkflow(RefundKey key) {
-        CancellationResult result = cancellations.cancelFromWorkflow(key);
-        return result instanceof CancellationResult.Cancelled
-                ? withdrawLines(key, result, next -> cancelAndAudit(next, Cancellations.TEMPORAL_USER, null, null))
-                : result;
     }
 
     /**
@@ -98,35 +68,32 @@ public final class Withdrawals {
             return new CancellationResult.NotFound();
         }
         var key = new RefundKey(new Caller(caller), new OperationKey(refundKey));
-        Function<RefundKey, CancellationResult> cancel =
-                next -> cancelAndAudit(next, operator, found.checked().getPaymentId(), reason);
-        return withdrawLines(key, cancel.apply(key), cancel);
-    }
-
-    private CancellationResult cancelAndAudit(
-            RefundKey key, String operator, @Nullable String paymentId, @Nullable String reason) {
-        var target = new OperatorActions.ActionTarget(
-                key.caller().value(), key.operationKey().value(), paymentId, null);
-        return cancellations.cancel(
-                key, new OperatorActions.Action(operator, OperatorActions.Kind.WITHDRAW_LINE, target, null, reason));
+        var withdrawer = new Canceller.LineWithdrawer(operator, found.checked().getPaymentId(), reason);
+        return afterCancel(key, withdrawer, cancellations.cancel(key, withdrawer));
     }
 
     /**
-     * Follows the key to the one that a file would pay next, and cancels that. For example, ticket-7 has failed, so cancelling it changes
-     * nothing, and ticket-7:again gets a tombstone.
+     * Withdraws the lines that list this key, if there are any. Follows the key to the one that a file would pay next, and cancels that.
+     * For example, ticket-7 has failed, so cancelling it changes nothing, and ticket-7:again gets a tombstone.
      *
      * @param first the result of cancelling {@code key} itself
      */
-    private CancellationResult withdrawLines(
-            RefundKey key, CancellationResult first, Function<RefundKey, CancellationResult> cancel) {
+    public CancellationResult afterCancel(RefundKey key, Canceller canceller, CancellationResult first) {
         if (!transactions.read(tx -> isKeyOfLine(tx, key))) {
             return first;
         }
+        // A line lists the key, so it is not mistyped, and gets a tombstone whoever cancels it.
+        Canceller withdrawer = switch (canceller) {
+            case Canceller.Shop _, Canceller.LineWithdrawer _ -> canceller;
+            case Canceller.Operator(String name) -> new Canceller.LineWithdrawer(name, null, null);
+            case Canceller.Workflow _ -> new Canceller.LineWithdrawer(Canceller.TEMPORAL_USER, null, null);
+        };
         RefundKey current = key;
-        CancellationResult result = first instanceof CancellationResult.NotFound ? cancel.apply(key) : first;
+        CancellationResult result =
+                first instanceof CancellationResult.NotFound ? cancellations.cancel(key, withdrawer) : first;
         while (hasSuccessor(current, result) && cancellations.waiveIfUnpaid(current)) {
             current = successorOf(current);
-            result = cancel.apply(current);
+            result = cancellations.cancel(current, withdrawer);
         }
         if (result instanceof CancellationResult.Cancelled
                 || result instanceof CancellationResult.CancelledBeforeRequest) {

@@ -29,11 +29,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Cancels refunds that cannot have been paid. Each method throws {@link RecoveryModeException} in recovery mode. */
 public final class Cancellations {
-    /**
-     * The name that the audit log shows when a workflow is cancelled in Temporal. Temporal does not pass the user's identity to the
-     * workflow.
-     */
-    public static final String TEMPORAL_USER = "Temporal user";
 
     private static final Duration RETRY_AFTER_WHILE_IN_REVIEW = Duration.ofSeconds(30);
     private final Transactions transactions;
@@ -43,16 +38,25 @@ public final class Cancellations {
     }
 
     /**
-     * Cancels a refund if {@link CancelRule#canCancel} allows it. If the key is unknown, leaves a tombstone ({@link OperationKeys}), so
-     * that a late request is never paid. Idempotent, also after a {@link CommitUnknownException}.
+     * Cancels a refund if {@link CancelRule#canCancel} allows it. {@link Canceller} says what happens to an unknown key. Idempotent, also
+     * after a {@link CommitUnknownException}.
      */
-    public CancellationResult cancel(RefundKey key) {
-        return cancelOrLeaveTombstone(key, "caller " + key.caller().value(), tx -> {});
+    public CancellationResult cancel(RefundKey key, Canceller canceller) {
+        return switch (canceller) {
+            case Canceller.Shop() ->
+                cancelOrLeaveTombstone(key, "caller " + key.caller().value(), tx -> {});
+            case Canceller.Operator(String name) -> cancelAndAudit(key, name, refund -> {});
+            case Canceller.Workflow() ->
+                cancelAndAudit(key, Canceller.TEMPORAL_USER, LockedRefund::markLockedByItsWorkflow);
+            case Canceller.LineWithdrawer by ->
+                cancelOrLeaveTombstone(key, by.operator(), tx -> auditWithdrawal(tx, key, by));
+        };
     }
 
-    /** Like {@link #cancel(RefundKey)}, for an operator. {@code action} goes to the audit log if this call cancels anything. */
-    public CancellationResult cancel(RefundKey key, Action action) {
-        return cancelOrLeaveTombstone(key, action.operator(), tx -> OperatorActions.record(tx, action));
+    private static void auditWithdrawal(Tx tx, RefundKey key, Canceller.LineWithdrawer by) {
+        var target = new OperatorActions.ActionTarget(
+                key.caller().value(), key.operationKey().value(), by.paymentId(), null);
+        OperatorActions.record(tx, new Action(by.operator(), Kind.WITHDRAW_LINE, target, null, by.reason()));
     }
 
     private CancellationResult cancelOrLeaveTombstone(RefundKey key, String actor, Consumer<Tx> audit) {
@@ -87,25 +91,12 @@ public final class Cancellations {
         });
     }
 
-    /** Cancels a stored refund for its requester, and stores {@code code} as its failure code. Idempotent. */
-    public CancellationResult cancelAsRequester(long jobId, String requester, String code) {
+    /** Cancels a stored refund for the batch that requested it, and stores {@code code} as its failure code. Idempotent. */
+    public CancellationResult cancelById(long jobId, String requester, String code) {
         return transactions.run(tx -> {
             RecoveryMode.requireOff(tx);
             return cancel(LockedRefund.lock(tx, jobId), requester, code);
         });
-    }
-
-    /**
-     * Like {@link #cancel(RefundKey)}, for an operator, and with an entry in the audit log. An unknown key is probably mistyped, and gets
-     * no tombstone.
-     */
-    public CancellationResult cancelAsOperator(RefundKey key, String operator) {
-        return cancelAndAudit(key, operator, refund -> {});
-    }
-
-    /** Like {@link #cancelAsOperator}, for a user of Temporal who has cancelled the refund's workflow. */
-    public CancellationResult cancelFromWorkflow(RefundKey key) {
-        return cancelAndAudit(key, TEMPORAL_USER, LockedRefund::markLockedByItsWorkflow);
     }
 
     private CancellationResult cancelAndAudit(RefundKey key, String operator, Consumer<LockedRefund> prepare) {

@@ -405,11 +405,8 @@ final class EarlierRefundImporter {
     }
 
     private void storeAsSucceeded(String key, EarlierRefund refund, LockedOutflow outflow) {
-        var request = new ValidRefundRequest(
-                refundKey(key),
-                payment.row().getPaymentId(),
-                money(refund.amountMinor()),
-                ValidRefundRequest.Extras.NONE);
+        var request =
+                ValidRefundRequest.ofAmount(refundKey(key), payment.row().getPaymentId(), money(refund.amountMinor()));
         Instant at = Objects.requireNonNullElse(outflow.outflow().createdNoLaterThan(), payment.lockedAt);
         OperationKeys.tryToTake(payment.tx, request.key());
         Refund row = RefundDraft.insertAsPaidElsewhere(

@@ -72,18 +72,23 @@ public final class PaymentPreviews {
      */
     public record RefundedAmount(long minor, boolean mayBeReversed, long unrefundableMinor) {}
 
-    private final Registrations registrations;
+    private final PaymentResolver resolver;
+    private final ThrottledReads reads;
+    private final PaymentRefreshes refreshes;
     private final Executor requests;
 
     /** {@code requests} runs the calls to providers, so its number of threads limits how many calls are in flight. */
-    public PaymentPreviews(Registrations registrations, Executor requests) {
-        this.registrations = registrations;
+    public PaymentPreviews(
+            PaymentResolver resolver, ThrottledReads reads, PaymentRefreshes refreshes, Executor requests) {
+        this.resolver = resolver;
+        this.reads = reads;
+        this.refreshes = refreshes;
         this.requests = requests;
     }
 
     /** Whether every payment is fetched from this provider. Adyen, for example, has no API to fetch a payment. */
     public boolean readsEachPayment(String provider) {
-        return registrations.canLookUp(provider);
+        return reads.canLookUp(provider);
     }
 
     /**
@@ -116,7 +121,7 @@ public final class PaymentPreviews {
             }
             inFlight.acquireUninterruptibly();
             if (System.nanoTime() - startNanos > startWithin.toNanos()
-                    || !registrations.awaitReadQuota(ref.provider(), SHARE_OF_RATE_LIMIT, 1)) {
+                    || !reads.awaitReadQuota(ref.provider(), SHARE_OF_RATE_LIMIT, 1)) {
                 break;
             }
             started.put(
@@ -131,7 +136,7 @@ public final class PaymentPreviews {
 
     private FetchResult find(ProviderRef ref) {
         try {
-            return new FetchResult(registrations.findAtProvider(ref, SHARE_OF_RATE_LIMIT), null);
+            return new FetchResult(reads.findAtProvider(ref, SHARE_OF_RATE_LIMIT), null);
         } catch (RejectedException rejected) {
             return new FetchResult(null, rejected.toResult());
         }
@@ -144,13 +149,13 @@ public final class PaymentPreviews {
     public Payment resolve(ValidPaymentRequest request, FetchResult fetched, KnownPayments known) {
         FoundPayment found = fetched.paymentOrReject();
         StoredPayment stored =
-                registrations.findStored(known, request, request.providerRef().providerPaymentId(), true);
-        if (stored != null && registrations.addsNothingToStored(request, stored.payment())) {
+                resolver.findStored(known, request, request.providerRef().providerPaymentId(), true);
+        if (stored != null && resolver.addsNothingToStored(request, stored.payment())) {
             return stored.payment();
         }
-        Payment payment = registrations.withStoredId(known, request, stored, true, found);
+        Payment payment = resolver.withStoredId(known, request, stored, true, found);
         PaymentIntake.requireNoConflict(known, payment);
-        Registrations.requireAmountCaptured(request, payment);
+        PaymentResolver.requireAmountCaptured(request, payment);
         Payment registered = known.find(payment.caller(), payment.paymentId())
                 .map(StoredPayment::payment)
                 .orElse(payment);
@@ -177,17 +182,17 @@ public final class PaymentPreviews {
         // A provider that can only list refunds, such as our ledger, is queried only if the amount depends on that
         // list.
         String provider = payment.providerRef().provider();
-        if (!(mustBeExact ? registrations.canReadRefunds(provider) : readsEachPayment(provider))) {
+        if (!(mustBeExact ? reads.canReadRefunds(provider) : readsEachPayment(provider))) {
             return new RefundedAmount(0, false, 0);
         }
         ProviderGateway.PaymentResult result =
-                registrations.fetchOrReject(payment, List.of()).result();
+                reads.fetchOrReject(payment, List.of()).result();
         var read = (PaymentRead.Described) result.read();
         if (read.capture() == Capture.ENDED) {
-            throw Registrations.rejectionOfUnpaidPayment();
+            throw ThrottledReads.rejectionOfUnpaidPayment();
         }
         Money captured = payment.captured();
-        if (!Registrations.isAtLeast(read.captured(), captured)) {
+        if (!PaymentResolver.isAtLeast(read.captured(), captured)) {
             throw captureDiffers(read.captured(), captured);
         }
         if (mustBeExact && read.coverage() != PaymentRead.RefundCoverage.EXPLAINED) {
@@ -210,7 +215,7 @@ public final class PaymentPreviews {
         Money limit = Objects.requireNonNullElse(result.refundLimit(), captured);
         return new RefundedAmount(
                 refundsMinor + chargebacks.mapToLong(Money::minor).sum(),
-                (isTotalBelowList && registrations.includesRecentRefund(provider, listed))
+                (isTotalBelowList && refreshes.includesRecentRefund(provider, listed))
                         || listed.stream().anyMatch(refund -> !refund.status().hasEnded()),
                 Math.max(0, captured.minor() - limit.minor()));
     }
@@ -222,7 +227,7 @@ public final class PaymentPreviews {
         // already refunded.
         boolean totalIsOurs =
                 found != null && Objects.equals(found.refundedMinor(), stored.refundedMinor() + stored.externalMinor());
-        return registrations.refresh(stored.payment(), found, !totalIsOurs);
+        return refreshes.refresh(stored.payment(), found, !totalIsOurs);
     }
 
     /**
@@ -230,7 +235,7 @@ public final class PaymentPreviews {
      * {@link #refresh}.
      */
     public boolean mayHaveUnlistedReturn(StoredPayment stored, RefreshResult refreshed) {
-        return registrations.mayHaveUnlistedReturn(stored, refreshed);
+        return refreshes.mayHaveUnlistedReturn(stored, refreshed);
     }
 
     private static RejectedException captureDiffers(Money fetched, Money stated) {

@@ -36,27 +36,14 @@ import org.jspecify.annotations.Nullable;
  * Writes what {@link AcceptanceRules} decided, for every requester. Each method takes the operation key first, so a retry or an earlier
  * cancellation overrides the decision.
  *
- * @param madeFrom the inbox item from which an operator makes the refund; null if there is none
+ * @param singleOperatorLimits how much operators may refund without an approval
  */
-record RefundWriter(
+public record RefundWriter(
         ProviderDirectory providers,
         DailyLimits limits,
         ApprovalRules approvals,
         SingleOperatorLimits singleOperatorLimits,
-        WorkflowStart workflowStart,
-        @Nullable UnpaidItem madeFrom) {
-
-    RefundWriter with(WorkflowStart other) {
-        return new RefundWriter(providers, limits, approvals, singleOperatorLimits, other, madeFrom);
-    }
-
-    RefundWriter with(SingleOperatorLimits other) {
-        return new RefundWriter(providers, limits, approvals, other, workflowStart, madeFrom);
-    }
-
-    RefundWriter with(UnpaidItem item) {
-        return new RefundWriter(providers, limits, approvals, singleOperatorLimits, workflowStart, item);
-    }
+        WorkflowStart workflowStart) {
 
     /**
      * Stores the refund and reserves its amount. After a rejection, the transaction must be rolled back.
@@ -64,15 +51,17 @@ record RefundWriter(
      * @param seenMinor the external money that the requester has seen; not computed for a retry
      */
     TransactionResult<IntakeResult> storeAccepted(
-            LockedPayment payment, Decision.Accept decision, Requester requester, LongSupplier seenMinor) {
+            LockedPayment payment, Decision.Accept decision, RequestSource source, LongSupplier seenMinor) {
+        Requester requester = source.requester();
         ValidRefundRequest request = decision.request();
         RefundDraft draft = draft(request, payment, requester);
         if (!OperationKeys.tryToTake(payment.tx, request.key())) {
             return resultForTakenKey(payment, draft, request);
         }
 
-        if (madeFrom != null && requester instanceof Requester.Operator(String name)) {
-            if (!UnpaidItems.tryToClose(payment, madeFrom, draft.row(), name)) {
+        if (source instanceof RequestSource.Operator operator && operator.madeFrom() != null) {
+            UnpaidItem madeFrom = operator.madeFrom();
+            if (!UnpaidItems.tryToClose(payment, madeFrom, draft.row(), operator.name())) {
                 return TransactionResult.rollBack(RejectionMessages.itemHasLeftInbox());
             }
             draft.setMadeFromKey(madeFrom.key().value());
@@ -85,7 +74,7 @@ record RefundWriter(
             payment.markForRecount();
         }
 
-        Approval approval = decideApproval(payment, draft.row(), request, requester);
+        Approval approval = decideApproval(payment, draft.row(), request, source);
         if (approval == Approval.GIVEN) {
             draft.approve();
         }
@@ -94,7 +83,7 @@ record RefundWriter(
         } else if (Disputes.isDisputed(payment.row())) {
             draft.hold(HoldReason.DISPUTED);
         } else if (requester instanceof Requester.Shop && !decision.isAlreadySent()) {
-            scheduleWorkflow(payment.tx, draft, payment.row());
+            scheduleWorkflow(payment, draft, source);
         }
 
         Refund row = draft.insertAsAccepted();
@@ -158,25 +147,26 @@ record RefundWriter(
      * it to the audit log.
      */
     private Approval decideApproval(
-            LockedPayment payment, Refund row, ValidRefundRequest request, Requester requester) {
-        if (requester instanceof Requester.Operator(String name)) {
+            LockedPayment payment, Refund row, ValidRefundRequest request, RequestSource source) {
+        if (source instanceof RequestSource.Operator operator) {
             boolean isSelfApproved = ApprovalRules.knowsAboutOtherRefunds(
                             request,
                             payment.row().getCapturedMinor(),
                             StoredPayment.of(payment.row()).refundableMinor(),
                             payment::allBooks)
+                    && !operator.alwaysNeedsApproval()
                     && singleOperatorLimits.tryToCount(payment, row.operationKey(), row.amountMinor());
             audit(
                     payment,
                     row,
-                    name,
+                    operator.name(),
                     isSelfApproved ? OperatorActions.Kind.REFUND_ALONE : OperatorActions.Kind.REQUEST_REFUND,
                     null);
             return isSelfApproved ? Approval.GIVEN : Approval.AWAITED;
         }
 
         return ApprovalRules.forShopOrBatch(
-                requester,
+                source.requester(),
                 () -> exceedsApprovalThreshold(
                         payment.row(),
                         row.amountMinor(),
@@ -197,11 +187,11 @@ record RefundWriter(
                 payment.tx, new OperatorActions.Action(operator, kind, row.actionTarget(), detail, row.reason()));
     }
 
-    private void scheduleWorkflow(Tx tx, RefundDraft draft, PaymentsRecord payment) {
-        switch (workflowStart) {
-            case WorkflowStart.Queued() -> {}
-            case WorkflowStart.AlreadyRunning() -> draft.leaveToItsWorkflow();
-            case WorkflowStart.AtOnce atOnce -> startIfNothingWaits(tx, draft, payment, atOnce);
+    private void scheduleWorkflow(LockedPayment payment, RefundDraft draft, RequestSource source) {
+        if (source instanceof RequestSource.OwnWorkflow) {
+            draft.leaveToItsWorkflow();
+        } else if (workflowStart instanceof WorkflowStart.AtOnce atOnce) {
+            startIfNothingWaits(payment.tx, draft, payment.row(), atOnce);
         }
     }
 

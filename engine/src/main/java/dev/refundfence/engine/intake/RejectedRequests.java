@@ -94,7 +94,9 @@ public final class RejectedRequests {
             .eq(REJECTED_REQUESTS.CALLER)
             .and(OPERATION_KEYS.OPERATION_KEY.eq(REJECTED_REQUESTS.OPERATION_KEY));
 
-    /** The listed requests of both tables. It has the first table's name, so that the columns of {@code REJECTED_REQUESTS} select from it. */
+    /**
+     * The listed requests of both tables. It has the first table's name, so that the columns of {@code REJECTED_REQUESTS} select from it.
+     */
     private static final Table<?> LISTED = DSL.select(REJECTED_REQUESTS.fields())
             .select(DSL.inline("").as(CONFLICTING_REQUESTS.REQUEST_HASH.getName()))
             .from(REJECTED_REQUESTS.leftJoin(OPERATION_KEYS).on(HAS_SAME_KEY))
@@ -264,7 +266,7 @@ public final class RejectedRequests {
                 .where(OPERATOR_ACTIONS.OPERATION_KEY.eq(key.operationKey().value()), which)
                 .and(OPERATOR_ACTIONS.CALLER.eq(key.caller().value()))
                 // Cancelling a waiting run dismisses its request too, but that is the caller's own cancel.
-                .and(OPERATOR_ACTIONS.OPERATOR.ne(Cancellations.TEMPORAL_USER))
+                .and(OPERATOR_ACTIONS.OPERATOR.ne(Canceller.TEMPORAL_USER))
                 .and(OPERATOR_ACTIONS.ACTION.eq(OperatorActions.Kind.DISMISS_REQUEST.word())));
     }
 

@@ -30,9 +30,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record SingleOperatorLimits(Map<String, Long> perPayment, Map<String, Long> perDay) {
 
-    /** Every refund and decision needs a second approval. */
-    public static final SingleOperatorLimits NONE = new SingleOperatorLimits(Map.of(), Map.of());
-
     private static final SingleOperatorAllowance NOTHING = new SingleOperatorAllowance(0, 0, List.of());
 
     public SingleOperatorLimits {

@@ -4,7 +4,7 @@ import dev.refundfence.engine.dispatch.Admissions;
 import dev.refundfence.refund.ValidRefundRequest;
 import java.util.function.Consumer;
 
-/** How the workflow of a shop's new refund starts. */
+/** How the workflow of a new refund starts, if the caller requested it over HTTP. */
 public sealed interface WorkflowStart {
 
     /** The refund waits in the dispatcher's queue. */
@@ -16,7 +16,4 @@ public sealed interface WorkflowStart {
      * @param start starts the workflow after the commit; must not block
      */
     record AtOnce(Admissions admissions, Consumer<ValidRefundRequest> start) implements WorkflowStart {}
-
-    /** The request is being accepted from inside the refund's own workflow. */
-    record AlreadyRunning() implements WorkflowStart {}
 }

@@ -272,13 +272,13 @@ public final class Refund implements OwnRefund {
 
     /** The refund's request without its reason and metadata, which may hold personal data and must not reach Temporal. */
     public ValidRefundRequest request() {
-        return new ValidRefundRequest(key(), paymentId(), amount(), ValidRefundRequest.Extras.NONE);
+        return ValidRefundRequest.ofAmount(key(), paymentId(), amount());
     }
 
     /** Like {@link #request}, but keeps {@code bulk}, which sets the priority of the refund's workflow. */
     public ValidRefundRequest workflowRequest() {
-        var extras = new ValidRefundRequest.Extras(null, Map.of(), row.getBulk());
-        return new ValidRefundRequest(key(), paymentId(), amount(), extras);
+        var extras = new ValidRefundRequest.Extras(null, Map.of(), row.getBulk(), Map.of());
+        return new ValidRefundRequest(key(), paymentId(), amount(), extras, null, false, null);
     }
 
     public SendRequest sendRequest(PaymentsRecord payment) {

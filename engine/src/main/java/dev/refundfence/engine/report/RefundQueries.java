@@ -91,7 +91,7 @@ public record RefundQueries(Transactions transactions) {
         public RefundWithExtras withoutText() {
             return new RefundWithExtras(
                     refund,
-                    new ValidRefundRequest.Extras(null, Map.of(), extras.bulk()),
+                    new ValidRefundRequest.Extras(null, Map.of(), extras.bulk(), Map.of()),
                     sendsMetadata,
                     secondPaymentId);
         }

@@ -243,7 +243,7 @@ class BatchCheckTest {
         long confirmed = shop.store.accepted(payment);
         long id = shop.checked(CALLER, List.of(line("a", payment, 1_500L)));
         assertThat(shop.lines(id)).extracting(LineResult::warnings).containsExactly(Set.of(MAY_BE_PAID));
-        shop.store.cancels.cancel(shop.store.rows.key(confirmed));
+        shop.store.cancel(shop.store.rows.key(confirmed));
         refundInDashboard("debit-" + payment, 1_500);
 
         shop.confirm(id, CALLER);

@@ -15,16 +15,16 @@ import dev.refundfence.core.EarlierRefund;
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.Concurrently;
 import dev.refundfence.engine.Engine;
+import dev.refundfence.engine.Refunds;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.books.Payment;
 import dev.refundfence.engine.books.Payments.StoredPayment;
-import dev.refundfence.engine.intake.RefundRequests;
 import dev.refundfence.engine.intake.RegistrationResult;
 import dev.refundfence.engine.intake.Registrations;
+import dev.refundfence.engine.intake.RequestSource;
 import dev.refundfence.engine.report.RefundFilter;
 import dev.refundfence.engine.report.RefundQueries.RefundWithExtras;
 import dev.refundfence.engine.types.LineVerdict;
-import dev.refundfence.engine.types.Requester;
 import dev.refundfence.refund.IntakeResult;
 import dev.refundfence.refund.ValidPaymentRequest;
 import dev.refundfence.refund.ValidRefundRequest;
@@ -51,7 +51,7 @@ class PaymentIdsTest {
     private final Engine engine =
             StoreFixture.builder(store.pool, shop.providers).build();
     private final Registrations registrations = engine.registrations;
-    private final RefundRequests requests = engine.refundRequests;
+    private final Refunds refunds = engine.refunds;
 
     @Test
     void payment_with_two_ids_has_one_refundable_balance() {
@@ -92,14 +92,16 @@ class PaymentIdsTest {
     void refund_request_can_give_an_existing_payment_an_additional_id() {
         payFromFile("debit-1", "debit-1");
 
-        requests.accept(
+        refunds.request(
                 new ValidRefundRequest(
                         BatchFixture.key("rest"),
                         "order-1",
                         euros(7_000),
                         ValidRefundRequest.Extras.NONE,
-                        payment("order-1", "debit-1", euros(10_000))),
-                Requester.SHOP);
+                        payment("order-1", "debit-1", euros(10_000)),
+                        false,
+                        null),
+                RequestSource.HTTP);
         shop.runAndSend();
 
         assertThat(shop.payouts("rest")).isOne();
@@ -175,9 +177,9 @@ class PaymentIdsTest {
         register("debit-1", "debit-1", 10_000);
         register("order-1", "debit-1", 10_000);
 
-        assertThat(code(registrations.correct(payment("order-1", "debit-2", euros(10_000)))))
+        assertThat(code(engine.paymentCorrections.correct(payment("order-1", "debit-2", euros(10_000)))))
                 .isEqualTo(CONFLICT);
-        assertThat(code(registrations.correct(payment("order-1", "debit-1", euros(5_000)))))
+        assertThat(code(engine.paymentCorrections.correct(payment("order-1", "debit-1", euros(5_000)))))
                 .isEqualTo(OK);
         assertThat(stored("debit-1").refundableMinor()).isEqualTo(5_000);
     }
@@ -223,7 +225,7 @@ class PaymentIdsTest {
         var keys = new OperationKeyGenerator("Late show");
         String key = keys.keyOf(LEDGER, "debit-1", null).value();
         shop.approved(List.of(carrying(key, "debit-1", "debit-1", 3_000L)));
-        store.cancels.cancel(BatchFixture.key(key));
+        store.cancel(BatchFixture.key(key));
         register("order-1", "debit-1", 10_000);
 
         long id = shop.checked(ANN, List.of(line(keys.keyOf("", "order-1", null).value(), "order-1", 3_000L)));
@@ -288,7 +290,7 @@ class PaymentIdsTest {
     @Test
     void currency_can_be_corrected_before_first_send() {
         submitFromFile("order-1", "debit-1");
-        store.cancels.cancel(BatchFixture.key("ticket"));
+        store.cancel(BatchFixture.key("ticket"));
         var dollars = new Money(9_000, "USD");
 
         registrations.register(payment("order-1", "debit-1", dollars));
@@ -300,7 +302,7 @@ class PaymentIdsTest {
     void wrong_provider_payment_id_can_be_corrected_once_the_refund_is_cancelled() {
         submitFromFile("order-1", "debit-9");
         assertThat(register("order-1", "debit-1", 10_000)).isEqualTo(CONFLICT);
-        store.cancels.cancel(BatchFixture.key("ticket"));
+        store.cancel(BatchFixture.key("ticket"));
 
         assertThat(register("order-1", "debit-1", 10_000)).isEqualTo(OK);
 
@@ -374,7 +376,7 @@ class PaymentIdsTest {
     }
 
     private IntakeResult request(String key, String paymentId, long minor) {
-        return requests.accept(StoreFixture.request(key, paymentId, euros(minor)), Requester.SHOP);
+        return refunds.request(StoreFixture.request(key, paymentId, euros(minor)), RequestSource.HTTP);
     }
 
     private StoredPayment stored(String paymentId) {

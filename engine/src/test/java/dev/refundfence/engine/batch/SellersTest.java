@@ -18,12 +18,12 @@ import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.AuditInf
 import dev.refundfence.engine.evidence.WebhookInbox;
 import dev.refundfence.engine.intake.RegistrationResult;
 import dev.refundfence.engine.intake.Registrations;
+import dev.refundfence.engine.intake.RequestSource;
 import dev.refundfence.engine.refund.Holds;
 import dev.refundfence.engine.refund.Jobs;
 import dev.refundfence.engine.report.BacklogCounts;
 import dev.refundfence.engine.report.WorkList;
 import dev.refundfence.engine.types.BatchState;
-import dev.refundfence.engine.types.Requester;
 import dev.refundfence.engine.worker.Providers;
 import dev.refundfence.fake.FakeProvider.Fault;
 import dev.refundfence.fake.FakeStripe;
@@ -116,7 +116,8 @@ class SellersTest {
         fixture.runAndSend();
         assertThat(store.rows.job(job(1)).getPendingReason()).contains("correct the seller");
 
-        assertThat(registrations.correct(payment(1, CLUB))).isInstanceOf(RegistrationResult.AlreadyRegistered.class);
+        assertThat(engine.paymentCorrections.correct(payment(1, CLUB)))
+                .isInstanceOf(RegistrationResult.AlreadyRegistered.class);
         fixture.runAndSend();
 
         assertThat(stripe.paidOrPendingAmounts("pi_1")).containsExactly(1_500L);
@@ -135,7 +136,7 @@ class SellersTest {
         assertThat(ask(1, BAND)).isInstanceOf(IntakeResult.Conflict.class);
         assertThat(rejection(registrations.register(payment(1, null))))
                 .startsWith("seller: the payment is registered with acct_club");
-        assertThat(rejection(registrations.correct(payment(1, null))))
+        assertThat(rejection(engine.paymentCorrections.correct(payment(1, null))))
                 .startsWith("seller: a refund of this payment was sent");
     }
 
@@ -145,7 +146,7 @@ class SellersTest {
         var refund = Jobs.toRefund(store.rows.job(job(1)));
         String without = Holds.approvalDigest(refund, store.rows.paymentOf(job(1)));
 
-        registrations.correct(payment(1, CLUB));
+        engine.paymentCorrections.correct(payment(1, CLUB));
 
         assertThat(Holds.approvalDigest(refund, store.rows.paymentOf(job(1)))).isNotEqualTo(without);
     }
@@ -215,7 +216,7 @@ class SellersTest {
     void rejects_batch_line_if_seller_changed_after_preview() {
         registrations.register(payment(1, CLUB));
         long batch = fixture.approved(lines().subList(0, 1));
-        registrations.correct(payment(1, null));
+        engine.paymentCorrections.correct(payment(1, null));
 
         fixture.runAndSend();
 
@@ -232,7 +233,7 @@ class SellersTest {
         makeAllDue();
 
         assertThat(store.rows.job(job(1)).getWaitsFor().word()).isEqualTo("seller_disconnected");
-        assertThat(store.cancels.cancel(BatchFixture.key("k-1"))).isInstanceOf(CancellationResult.AlreadySent.class);
+        assertThat(store.cancel(BatchFixture.key("k-1"))).isInstanceOf(CancellationResult.AlreadySent.class);
         stripe.reconnect(CLUB);
         makeAllDue();
         assertThat(store.rows.job(job(1)).getState()).isEqualTo(RefundState.SUCCEEDED);
@@ -365,7 +366,7 @@ class SellersTest {
                 null,
                 true,
                 null);
-        return engine.refundRequests.accept(request, Requester.SHOP);
+        return engine.refunds.request(request, RequestSource.HTTP);
     }
 
     @Test
@@ -504,8 +505,10 @@ class SellersTest {
                 "order-" + number,
                 new Money(1_500, "EUR"),
                 ValidRefundRequest.Extras.NONE,
-                payment(number, seller));
-        return engine.refundRequests.accept(request, Requester.SHOP);
+                payment(number, seller),
+                false,
+                null);
+        return engine.refunds.request(request, RequestSource.HTTP);
     }
 
     private long job(int number) {

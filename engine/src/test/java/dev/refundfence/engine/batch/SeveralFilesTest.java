@@ -8,6 +8,8 @@ import static dev.refundfence.engine.batch.BatchFixture.tickets;
 import static dev.refundfence.engine.schema.Tables.OPERATION_KEYS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.engine.Refunds;
+import dev.refundfence.engine.intake.Canceller;
 import dev.refundfence.refund.CancellationResult;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
@@ -22,6 +24,7 @@ class SeveralFilesTest {
     @AutoClose
     private final BatchFixture shop = new BatchFixture();
 
+    private final Refunds refunds = shop.store.engine.refunds;
     private final Withdrawals withdrawals = shop.store.engine.withdrawals;
 
     @Test
@@ -159,7 +162,7 @@ class SeveralFilesTest {
     @Test
     void cancelling_a_partial_refund_also_blocks_a_full_refund_of_that_payment() {
         long id = shop.checked(ANN, List.of(ticket("k-1", 3_000L), ticket("k-2", null)));
-        withdrawals.cancel(key("k-1"));
+        refunds.cancel(key("k-1"), Canceller.SHOP);
 
         long again = shop.checkedAgain(id, ANN);
         shop.confirm(again, BOB);

@@ -11,6 +11,8 @@ import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
+import dev.refundfence.engine.Refunds;
+import dev.refundfence.engine.intake.Canceller;
 import dev.refundfence.engine.types.BatchState;
 import dev.refundfence.refund.CancellationResult;
 import java.util.List;
@@ -29,6 +31,7 @@ class WithdrawalsTest {
     @AutoClose
     private final BatchFixture shop = new BatchFixture();
 
+    private final Refunds refunds = shop.store.engine.refunds;
     private final Withdrawals withdrawals = shop.store.engine.withdrawals;
 
     enum Way {
@@ -54,8 +57,8 @@ class WithdrawalsTest {
         shop.batches.pause(id, ANN);
 
         CancellationResult answer = switch (way) {
-            case CALLER_BY_KEY -> withdrawals.cancel(key("k-1"));
-            case OPERATOR_BY_KEY -> withdrawals.cancelAsOperator(key("k-1"), "ann");
+            case CALLER_BY_KEY -> refunds.cancel(key("k-1"), Canceller.SHOP);
+            case OPERATOR_BY_KEY -> refunds.cancel(key("k-1"), new Canceller.Operator("ann"));
             case OPERATOR_BY_LINE -> withdrawals.withdrawLine(id, 1, "ann", "took a voucher");
         };
         assertThat(answer)
@@ -77,8 +80,8 @@ class WithdrawalsTest {
     void cancelled_line_reduces_preview_total() {
         long id = shop.checked(ANN, tickets(2));
 
-        withdrawals.cancel(key("k-1"));
-        withdrawals.cancel(key("k-1"));
+        refunds.cancel(key("k-1"), Canceller.SHOP);
+        refunds.cancel(key("k-1"), Canceller.SHOP);
 
         assertThat(shop.reports.preview(id).totals())
                 .extracting(BatchReports.Total::amount)
@@ -93,7 +96,7 @@ class WithdrawalsTest {
         long id = shop.approved(tickets(2));
 
         // As if the process had died before it marked the line.
-        shop.store.cancels.cancel(key("k-1"));
+        shop.store.cancel(key("k-1"));
         shop.runAndSend();
 
         assertThat(shop.outcomes(id)).containsOnly(entry(WITHDRAWN, 1), entry(PAID, 1));
@@ -107,7 +110,7 @@ class WithdrawalsTest {
         if (isSubmitted) {
             shop.runWithoutSends();
         }
-        withdrawals.cancel(key("k-1"));
+        refunds.cancel(key("k-1"), Canceller.SHOP);
         shop.batches.cancel(id, ANN, "too early");
         shop.runWithoutSends();
 
@@ -136,7 +139,7 @@ class WithdrawalsTest {
         shop.runWithoutSends();
         assertThat(shop.batch(id).unhandledLines()).isOne();
 
-        withdrawals.cancel(key("k-1"));
+        refunds.cancel(key("k-1"), Canceller.SHOP);
         shop.countUnpaidLines();
         assertThat(shop.batch(id).unhandledLines()).isZero();
 
@@ -156,7 +159,7 @@ class WithdrawalsTest {
             shop.runWithoutSends();
         }
 
-        withdrawals.cancel(key(key));
+        refunds.cancel(key(key), Canceller.SHOP);
         shop.runAndSend();
 
         assertThat(shop.outcomes(again)).containsOnly(entry(WITHDRAWN, 1));
@@ -169,7 +172,7 @@ class WithdrawalsTest {
         shop.start(shop.checkedAgain(shop.cancelledWithItsFirstLinesQueued(tickets(1)), ANN), BOB);
         shop.runAndSend();
 
-        assertThat(withdrawals.cancel(key("k-1"))).isInstanceOf(CancellationResult.Closed.class);
+        assertThat(refunds.cancel(key("k-1"), Canceller.SHOP)).isInstanceOf(CancellationResult.Closed.class);
         assertThat(shop.payouts("k-1:again")).isOne();
     }
 
@@ -177,7 +180,8 @@ class WithdrawalsTest {
     void operator_cannot_cancel_a_batch_line_that_does_not_exist() {
         long id = shop.approved(tickets(1));
 
-        assertThat(withdrawals.cancelAsOperator(key("k-2"), "ann")).isInstanceOf(CancellationResult.NotFound.class);
+        assertThat(refunds.cancel(key("k-2"), new Canceller.Operator("ann")))
+                .isInstanceOf(CancellationResult.NotFound.class);
         assertThat(withdrawals.withdrawLine(id, 2, "ann", "a typo")).isInstanceOf(CancellationResult.NotFound.class);
     }
 }

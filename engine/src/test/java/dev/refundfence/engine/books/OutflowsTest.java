@@ -58,7 +58,7 @@ class OutflowsTest {
         reportUnverified(new Money(9_000, "EUR"));
         assertThat(balance().excessMinor()).isEqualTo(500);
 
-        store.cancels.cancel(store.rows.key(job));
+        store.cancel(store.rows.key(job));
         assertThat(balance().excessMinor()).isZero();
         assertThat(balance().refundableMinor()).isEqualTo(1_000);
     }

@@ -13,6 +13,7 @@ import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
+import dev.refundfence.engine.DirectIntake;
 import dev.refundfence.engine.Engine;
 import dev.refundfence.engine.Rows;
 import dev.refundfence.engine.StoreFixture;
@@ -20,7 +21,6 @@ import dev.refundfence.engine.books.Payment;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.Databases;
 import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl;
-import dev.refundfence.engine.intake.RefundIntake;
 import dev.refundfence.engine.refund.LockedRefund;
 import dev.refundfence.engine.refund.rules.Decision;
 import dev.refundfence.engine.types.Lane;
@@ -62,7 +62,7 @@ class AdmissionsTest {
     private final Engine engine = StoreFixture.started(
             store.engineWith(settings -> settings.permitBalances(balances).workflowStarter(started::add)));
     private final Admissions admissions = engine.admissions;
-    private final RefundIntake intake = engine.refundIntake;
+    private final DirectIntake intake = new DirectIntake(engine);
 
     @AfterEach
     void close() {
@@ -372,7 +372,7 @@ class AdmissionsTest {
         store.accepted();
         admissions.admitDueWork().forEach(this::claim);
         long cancelled = store.accepted();
-        store.cancels.cancel(store.rows.key(cancelled));
+        store.cancel(store.rows.key(cancelled));
         Fence pending = store.newClaim();
         store.callAndWrite(pending, NextAction.SEND, new ProviderOutcome.Unknown("read_timeout"));
         store.storeWebhook(pending.jobId(), StoreFixture.succeeded(pending), true);
@@ -597,7 +597,10 @@ class AdmissionsTest {
                         new RefundKey(caller, new OperationKey(name + "-" + n)),
                         name,
                         new Money(100, "EUR"),
-                        new ValidRefundRequest.Extras(null, Map.of(), bulk)))
+                        new ValidRefundRequest.Extras(null, Map.of(), bulk, Map.of()),
+                        null,
+                        false,
+                        null))
                 .map(request -> ((IntakeResult.Accepted) store.refundIntake.accept(request))
                         .refund()
                         .jobId())

@@ -7,6 +7,7 @@ import static dev.refundfence.refund.ClaimResult.Status.QUEUED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.intake.RequestSource;
 import dev.refundfence.refund.ClaimResult;
 import dev.refundfence.refund.ValidRefundRequest;
 import java.util.UUID;
@@ -55,7 +56,7 @@ class SkipQueueTest {
         admissions.admitDueWork();
         balances.add(LEDGER, -balances.balanceOf(LEDGER));
         ValidRefundRequest request = StoreFixture.request(store.payment(), 1_500);
-        store.refundIntake.withoutWorkflowStart().accept(request);
+        store.refundIntake.accept(request, RequestSource.OWN_WORKFLOW);
         long job = store.rows.jobId(request.key());
 
         assertThat(claim(job).result()).isEqualTo(QUEUED);

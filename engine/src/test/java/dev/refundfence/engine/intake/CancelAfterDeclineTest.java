@@ -67,6 +67,6 @@ class CancelAfterDeclineTest {
     }
 
     private CancellationResult cancel() {
-        return store.cancels.cancel(store.rows.key(job));
+        return store.cancel(store.rows.key(job));
     }
 }

@@ -48,7 +48,7 @@ class CancellationsTest {
     }
 
     private static CancellationResult cancel(long job) {
-        return store.cancels.cancel(key(job));
+        return store.cancel(key(job));
     }
 
     @Test
@@ -111,7 +111,7 @@ class CancellationsTest {
         long job = store.accepted();
         RefundKey foreign = new RefundKey(new Caller("other"), key(job).operationKey());
 
-        assertThat(store.cancels.cancel(foreign)).isInstanceOf(CancellationResult.CancelledBeforeRequest.class);
+        assertThat(store.cancel(foreign)).isInstanceOf(CancellationResult.CancelledBeforeRequest.class);
         assertThat(store.rows.job(job).getState()).isEqualTo(RefundState.READY);
     }
 
@@ -121,7 +121,8 @@ class CancellationsTest {
         store.disputes.setDisputed(StoreFixture.SHOP, payment, true);
         long job = store.accepted(payment);
 
-        assertThat(store.cancels.cancelAsOperator(key(job), "ann")).isInstanceOf(Cancelled.class);
+        assertThat(store.cancels.cancel(key(job), new Canceller.Operator("ann")))
+                .isInstanceOf(Cancelled.class);
 
         store.disputes.setDisputed(StoreFixture.SHOP, payment, false);
         assertThat(store.claim(job).result()).isEqualTo(CLOSED);
@@ -133,15 +134,16 @@ class CancellationsTest {
     void operator_cannot_cancel_when_send_outcome_is_unknown() {
         long job = store.inReview().jobId();
 
-        assertThat(store.cancels.cancelAsOperator(key(job), "ann")).isInstanceOf(AlreadySent.class);
+        assertThat(store.cancels.cancel(key(job), new Canceller.Operator("ann")))
+                .isInstanceOf(AlreadySent.class);
     }
 
     @Test
     void repeated_cancellation_by_a_workflow_is_audited_only_once() {
         long job = store.accepted();
 
-        assertThat(store.cancels.cancelFromWorkflow(key(job))).isInstanceOf(Cancelled.class);
-        assertThat(store.cancels.cancelFromWorkflow(key(job))).isInstanceOf(Cancelled.class);
+        assertThat(store.cancels.cancel(key(job), Canceller.WORKFLOW)).isInstanceOf(Cancelled.class);
+        assertThat(store.cancels.cancel(key(job), Canceller.WORKFLOW)).isInstanceOf(Cancelled.class);
 
         assertThat(auditLog(job)).containsExactly("Temporal user: cancel_refund");
         assertThat(store.rows.transitions(job).getLast().getActor()).isEqualTo("Temporal user");
@@ -152,7 +154,7 @@ class CancellationsTest {
     void workflow_is_not_signalled_about_its_own_cancellation() {
         long job = store.accepted();
 
-        store.cancels.cancelFromWorkflow(key(job));
+        store.cancels.cancel(key(job), Canceller.WORKFLOW);
 
         assertThat(store.rows.job(job).getDueAt()).isNull();
     }
@@ -163,8 +165,8 @@ class CancellationsTest {
         long paid = store.closedAsSucceeded().jobId();
         RefundJobsRecord before = store.rows.job(sending);
 
-        assertThat(store.cancels.cancelFromWorkflow(key(sending))).isInstanceOf(AlreadySent.class);
-        assertThat(store.cancels.cancelFromWorkflow(key(paid))).isInstanceOf(Closed.class);
+        assertThat(store.cancels.cancel(key(sending), Canceller.WORKFLOW)).isInstanceOf(AlreadySent.class);
+        assertThat(store.cancels.cancel(key(paid), Canceller.WORKFLOW)).isInstanceOf(Closed.class);
 
         assertThat(store.rows.job(sending)).isEqualTo(before);
         assertThat(auditLog(sending)).isEmpty();
@@ -193,7 +195,7 @@ class CancellationsTest {
     void refund_confirmed_as_paid_cannot_be_cancelled() {
         long job = store.accepted();
         store.storeWebhook(job, new ProviderOutcome.Succeeded("pr-" + job), true);
-        assertThat(store.cancels.cancel(store.rows.key(job))).isInstanceOf(CancellationResult.InProgress.class);
+        assertThat(store.cancel(store.rows.key(job))).isInstanceOf(CancellationResult.InProgress.class);
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.Concurrently;
+import dev.refundfence.engine.DirectIntake;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.report.ConsistencyCheck;
 import dev.refundfence.engine.types.Policy;
@@ -28,7 +29,7 @@ class DailyLimitsTest {
 
     private String submit(ValidRefundRequest request) {
         Policy limits = StoreFixture.POLICY.withDailyLimits(Map.of("shop", Map.of("EUR", 1000L)));
-        IntakeResult result = store.engine(limits).refundIntake.accept(request);
+        IntakeResult result = new DirectIntake(store.engine(limits)).accept(request);
         return result instanceof IntakeResult.Rejected rejected
                 ? rejected.code().word()
                 : result.getClass().getSimpleName();
@@ -66,7 +67,13 @@ class DailyLimitsTest {
     private ValidRefundRequest bulk(long minor) {
         ValidRefundRequest single = StoreFixture.request(store.payment(), minor);
         return new ValidRefundRequest(
-                single.key(), single.paymentId(), single.amount(), new ValidRefundRequest.Extras(null, Map.of(), true));
+                single.key(),
+                single.paymentId(),
+                single.amount(),
+                new ValidRefundRequest.Extras(null, Map.of(), true, Map.of()),
+                null,
+                false,
+                null);
     }
 
     @Test

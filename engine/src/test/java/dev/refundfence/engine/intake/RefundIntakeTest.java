@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.ProviderKey;
 import dev.refundfence.engine.Concurrently;
+import dev.refundfence.engine.DirectIntake;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.books.Disputes;
 import dev.refundfence.engine.refund.Jobs;
@@ -161,7 +162,7 @@ class RefundIntakeTest {
     @Test
     void partial_refund_is_rejected_if_provider_lacks_support() {
         Capabilities wholeOnly = new Capabilities(false, false, Map.of());
-        RefundIntake strict = store.engine(StoreFixture.CONTRACT.with(wholeOnly)).refundIntake;
+        DirectIntake strict = new DirectIntake(store.engine(StoreFixture.CONTRACT.with(wholeOnly)));
         String payment = store.payment(10_000, "EUR");
         Rejected part = (Rejected) strict.accept(StoreFixture.request("k-part", payment, eur(9_999)));
         assertThat(part.code()).isEqualTo(RejectionCode.AMOUNT_INVALID);
@@ -215,8 +216,7 @@ class RefundIntakeTest {
         var requester = new Requester.Batch(1, "ann", true);
         var line = StoreFixture.request(payment, 3_000);
 
-        IntakeResult result =
-                store.transactions.read(sql -> store.refundIntake.acceptPreviewed(sql, line, requester, 0));
+        IntakeResult result = store.transactions.read(sql -> store.engine.lineIntake.accept(sql, line, requester, 0));
 
         assertThat(((Accepted) result).refund().waitsFor()).isEqualTo("held_disputed");
     }
@@ -257,7 +257,7 @@ class RefundIntakeTest {
 
     @Test
     void request_rejected_for_an_unconfigured_provider_succeeds_once_it_is_configured() {
-        RefundIntake elsewhere = store.engine(new Providers(Map.of()), settings -> settings).refundIntake;
+        DirectIntake elsewhere = new DirectIntake(store.engine(new Providers(Map.of()), settings -> settings));
         ValidRefundRequest request = StoreFixture.request(store.payment(), 1_500);
         assertThat(elsewhere.accept(request)).isInstanceOfSatisfying(Rejected.class, rejected -> {
             assertThat(rejected.code()).isEqualTo(RejectionCode.PROVIDER_UNKNOWN);
@@ -282,7 +282,10 @@ class RefundIntakeTest {
                 request.key(),
                 request.paymentId(),
                 request.amount(),
-                new Extras(reason, Map.of("colour", colour), false));
+                new Extras(reason, Map.of("colour", colour), false, Map.of()),
+                null,
+                false,
+                null);
     }
 
     private static Money eur(long minor) {

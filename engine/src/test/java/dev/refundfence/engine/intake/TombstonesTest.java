@@ -29,7 +29,7 @@ class TombstonesTest {
     @Test
     void refund_can_be_cancelled_before_its_request_arrives() {
         assertThat(cancel()).isInstanceOf(CancellationResult.CancelledBeforeRequest.class);
-        assertThat(store.refundIntake.exists(request.key())).isFalse();
+        assertThat(store.engine.refunds.isStored(request.key())).isFalse();
 
         assertCancelledResult(accept());
 
@@ -54,13 +54,14 @@ class TombstonesTest {
     void refund_request_with_already_cancelled_key_is_not_accepted() {
         cancel();
 
-        assertThat(store.refundIntake.tryToAccept(request, sql -> {})).isNull();
+        assertThat(store.engine.refundIntake.tryToAccept(request, RequestSource.HTTP, sql -> {}))
+                .isNull();
         assertCancelledResult(accept());
     }
 
     @Test
     void operator_cannot_cancel_a_refund_before_it_is_requested() {
-        assertThat(store.cancels.cancelAsOperator(request.key(), "ann"))
+        assertThat(store.cancels.cancel(request.key(), new Canceller.Operator("ann")))
                 .isInstanceOf(CancellationResult.NotFound.class);
 
         assertThat(accept()).isInstanceOf(IntakeResult.Accepted.class);
@@ -95,7 +96,7 @@ class TombstonesTest {
     }
 
     private CancellationResult cancel() {
-        return store.cancels.cancel(request.key());
+        return store.cancel(request.key());
     }
 
     private IntakeResult accept() {

@@ -15,7 +15,6 @@ import dev.refundfence.engine.refund.UnclaimedRefund;
 import dev.refundfence.engine.refund.rules.Decision;
 import dev.refundfence.engine.report.WorkList;
 import dev.refundfence.engine.review.Reviews.OpenReview;
-import dev.refundfence.engine.types.Requester;
 import dev.refundfence.engine.types.UnpaidItem;
 import dev.refundfence.provider.ProviderOutcome.Declined;
 import dev.refundfence.refund.CancellationResult.CancelledBeforeRequest;
@@ -128,7 +127,7 @@ class UnpaidItemsTest {
         fail("shirt");
         store.engine(StoreFixture.POLICY.withApprovalAbove(Map.of("EUR", 100L)))
                 .refundIntake
-                .accept(request("shirt:again", payment, 1_500));
+                .accept(request("shirt:again", payment, 1_500), RequestSource.HTTP);
         assertThat(refunds()).containsExactly("shirt:again held_approval");
         store.transactions.write(sql -> {
             new UnclaimedRefund(LockedRefund.lock(sql, key("shirt:again")), "bob", "wrong amount").reject();
@@ -138,8 +137,8 @@ class UnpaidItemsTest {
 
         accept("shirt:again:again", payment, 1_500);
         accept("hat:again", payment, 1_500);
-        store.cancels.cancel(key("shirt:again:again"));
-        store.cancels.cancel(key("hat:again"));
+        store.cancel(key("shirt:again:again"));
+        store.cancel(key("hat:again"));
 
         assertThat(refunds()).containsExactly("shirt:again:again unpaid");
     }
@@ -191,7 +190,7 @@ class UnpaidItemsTest {
     void request_that_the_shop_cancelled_is_not_reported_as_taken_over() {
         requests.record(key("shirt"), payment, 1_500L, "EUR", UNAVAILABLE);
 
-        store.cancels.cancel(key("shirt"));
+        store.cancel(key("shirt"));
 
         assertThat(requests.record(key("shirt"), payment, 1_500L, "EUR", UNAVAILABLE)
                         .message())
@@ -204,7 +203,7 @@ class UnpaidItemsTest {
     void request_whose_run_was_cancelled_is_not_reported_as_taken_over() {
         requests.record(key("shirt"), payment, 1_500L, "EUR", UNAVAILABLE);
 
-        assertThat(store.cancels.dismissRejected(key("shirt"), Cancellations.TEMPORAL_USER, "cancelled"))
+        assertThat(store.cancels.dismissRejected(key("shirt"), Canceller.TEMPORAL_USER, "cancelled"))
                 .isTrue();
 
         accept("shirt", payment, 1_500);
@@ -330,7 +329,7 @@ class UnpaidItemsTest {
     @Test
     void conflict_stays_if_its_retry_meets_the_other_requests_tombstone() {
         conflictWithWaitingRequest();
-        store.cancels.cancel(key("T-8"));
+        store.cancel(key("T-8"));
 
         accept("T-8", payment, 4_000);
         requests.deleteResolved();
@@ -344,8 +343,8 @@ class UnpaidItemsTest {
     void dismissed_conflict_is_taken_over_but_the_keys_own_request_is_not(long retriedMinor, @Nullable String code) {
         requests.dismissConflict(SHOP, conflictWithWaitingRequest(), "ann", "paid by voucher");
 
-        assertThat(store.cancels.cancel(key("T-8"))).isEqualTo(new CancelledBeforeRequest(false));
-        assertThat(store.cancels.cancel(key("T-8"))).isEqualTo(new CancelledBeforeRequest(false));
+        assertThat(store.cancel(key("T-8"))).isEqualTo(new CancelledBeforeRequest(false));
+        assertThat(store.cancel(key("T-8"))).isEqualTo(new CancelledBeforeRequest(false));
         accept("T-8", payment, retriedMinor);
 
         assertThat(reportedCode("T-8")).isEqualTo(code);
@@ -356,7 +355,7 @@ class UnpaidItemsTest {
         requests.record(key("shirt"), payment, 1_500L, "EUR", UNAVAILABLE);
         makeFrom(item("shirt"), "desk-1", payment);
 
-        assertThat(store.cancels.cancel(key("shirt"))).isEqualTo(new CancelledBeforeRequest(true));
+        assertThat(store.cancel(key("shirt"))).isEqualTo(new CancelledBeforeRequest(true));
     }
 
     /** T-8 waits for the provider with 10.00, and is reused for 40.00. */
@@ -379,7 +378,8 @@ class UnpaidItemsTest {
     }
 
     private IntakeResult makeFrom(UnpaidItem item, String key, String paymentId) {
-        return store.refundIntake.madeFrom(item).accept(request(key, paymentId, 1_500), new Requester.Operator("ann"));
+        return store.refundIntake.accept(
+                request(key, paymentId, 1_500), new RequestSource.Operator("ann", item, false));
     }
 
     private static ValidRefundRequest request(String key, String paymentId, long minor) {

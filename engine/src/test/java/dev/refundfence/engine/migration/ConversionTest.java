@@ -13,6 +13,7 @@ import dev.refundfence.engine.batch.BatchReports.WarnedLines;
 import dev.refundfence.engine.batch.LineWarning;
 import dev.refundfence.engine.db.Databases;
 import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.intake.RequestSource;
 import dev.refundfence.engine.refund.Holds;
 import dev.refundfence.engine.refund.Jobs;
 import dev.refundfence.engine.report.ConsistencyCheck;
@@ -161,11 +162,12 @@ class ConversionTest {
     void repeated_rejection_claims_no_balance_because_none_was_stored() {
         var repeat = StoreFixture.request("too-large", "too-large", new Money(3000, "EUR"));
 
-        assertThat(engine.refundIntake.accept(repeat)).isInstanceOfSatisfying(IntakeResult.Rejected.class, rejected -> {
-            assertThat(rejected.code()).isEqualTo(RejectionCode.EXCEEDS_REFUNDABLE);
-            assertThat(rejected.refundableMinor()).isNull();
-            assertThat(rejected.message()).doesNotContain("zero");
-        });
+        assertThat(engine.refundIntake.accept(repeat, RequestSource.HTTP))
+                .isInstanceOfSatisfying(IntakeResult.Rejected.class, rejected -> {
+                    assertThat(rejected.code()).isEqualTo(RejectionCode.EXCEEDS_REFUNDABLE);
+                    assertThat(rejected.refundableMinor()).isNull();
+                    assertThat(rejected.message()).doesNotContain("zero");
+                });
     }
 
     @Test

@@ -8,6 +8,7 @@ import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
+import dev.refundfence.engine.DirectIntake;
 import dev.refundfence.engine.Engine;
 import dev.refundfence.engine.Reports;
 import dev.refundfence.engine.StoreFixture;
@@ -133,7 +134,8 @@ final class OutflowScene {
             case REGISTER ->
                 RaceStep.word(over.paymentIntake.register(new Payment(
                         SHOP, payment, new Payment.ProviderRef(LEDGER, ACCOUNT, payment), new Money(10_000, "EUR"))));
-            case NEW_REFUND -> RaceStep.word(over.refundIntake.accept(StoreFixture.request(payment, AMOUNT.minor())));
+            case NEW_REFUND ->
+                RaceStep.word(new DirectIntake(over).accept(StoreFixture.request(payment, AMOUNT.minor())));
             case WRITE -> RaceStep.word(new ClosingSteps(over.fencedWrites).write(holder));
             case OWN_HINT -> store(over, event(true, Status.SUCCEEDED), false);
             case OWN_FAILURE_PROOF -> store(over, event(true, Status.FAILED), true);

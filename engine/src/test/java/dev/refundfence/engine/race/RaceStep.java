@@ -67,7 +67,7 @@ enum RaceStep {
             case REVIEW ->
                 store.write(scene.fence(manner), new Decision.ManualReview(ReviewReason.OUTCOME_UNKNOWN, why));
             case OBSERVE -> observe(store, scene.unheard(manner));
-            case CANCEL -> store.cancels.cancel(scene.key());
+            case CANCEL -> store.cancel(scene.key());
             case RESOLVE -> scene.resolve(manner);
         };
     }

@@ -119,7 +119,7 @@ class DataLossReviewTest {
         assertThat(store.engine.lowBalances.releaseToppedUp(10)).containsExactly(job);
 
         assertUnsentInReview(job);
-        assertThat(store.cancels.cancel(store.rows.key(job))).isInstanceOf(CancellationResult.Cancelled.class);
+        assertThat(store.cancel(store.rows.key(job))).isInstanceOf(CancellationResult.Cancelled.class);
     }
 
     @Test
@@ -167,7 +167,7 @@ class DataLossReviewTest {
         ReportedRefund paid = fixture.provider.payLostSend(store.rows.key(job), payment, 1_500);
         store.recoverFromDataLoss();
 
-        assertThat(store.cancels.cancel(store.rows.key(job))).isInstanceOf(CancellationResult.Cancelled.class);
+        assertThat(store.cancel(store.rows.key(job))).isInstanceOf(CancellationResult.Cancelled.class);
         assertThat(desk.reasons()).isEmpty();
 
         Reports.deliver(store, store.rows.job(job).getProviderKey(), paid, true);
@@ -177,7 +177,7 @@ class DataLossReviewTest {
     @Test
     void replacement_of_a_cancelled_refund_needs_review() {
         store.recoverFromDataLoss();
-        store.cancels.cancel(store.rows.key(job));
+        store.cancel(store.rows.key(job));
         long replacement = store.accepted(payment);
 
         assertUnsentInReview(replacement);
@@ -190,14 +190,14 @@ class DataLossReviewTest {
     void cancelling_a_refund_after_data_loss_does_not_let_its_replacement_skip_review() {
         store.recoverFromDataLoss();
         String other = store.payment();
-        store.cancels.cancel(store.rows.key(store.accepted(other)));
+        store.cancel(store.rows.key(store.accepted(other)));
 
         assertUnsentInReview(store.accepted(other));
     }
 
     @Test
     void new_refund_needs_no_review_if_the_previous_one_was_cancelled_before_data_loss() {
-        store.cancels.cancel(store.rows.key(job));
+        store.cancel(store.rows.key(job));
         store.recoverFromDataLoss();
 
         assertPaidOnce(store.accepted(payment));

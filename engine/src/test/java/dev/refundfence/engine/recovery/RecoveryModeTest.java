@@ -13,6 +13,7 @@ import dev.refundfence.engine.dispatch.Admissions;
 import dev.refundfence.engine.dispatch.ProviderControls;
 import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.AuditInfo;
 import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.Change;
+import dev.refundfence.engine.intake.Canceller;
 import dev.refundfence.engine.recovery.DataLossDetector.WorkflowResult;
 import dev.refundfence.engine.recovery.Recovery.RejectedException;
 import dev.refundfence.engine.review.ReviewFixture;
@@ -119,8 +120,8 @@ class RecoveryModeTest {
         store.refundIntake.accept(atDesk, new Requester.Operator("ann"));
         recovery.start(ANN);
 
-        assertRejectedByMode(() -> store.cancels.cancel(store.rows.key(job)));
-        assertRejectedByMode(() -> store.cancels.cancelAsOperator(atDesk.key(), "ann"));
+        assertRejectedByMode(() -> store.cancel(store.rows.key(job)));
+        assertRejectedByMode(() -> store.cancels.cancel(atDesk.key(), new Canceller.Operator("ann")));
 
         assertThat(fixture.state(job)).isEqualTo(RefundState.READY);
     }

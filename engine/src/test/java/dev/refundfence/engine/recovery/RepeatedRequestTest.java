@@ -7,9 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
+import dev.refundfence.engine.DirectIntake;
 import dev.refundfence.engine.Reports;
 import dev.refundfence.engine.StoreFixture;
-import dev.refundfence.engine.intake.RefundIntake;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.refund.IntakeResult;
 import dev.refundfence.refund.RefundState;
@@ -65,7 +65,8 @@ class RepeatedRequestTest {
     @Test
     void paid_refund_lost_from_database_is_restored_without_new_approval() {
         Reports.deliver(store, PROVIDER_KEY, fixture.provider.payLostSend(KEY, payment, 10_000), false);
-        RefundIntake intake = store.engine(StoreFixture.POLICY.withApprovalAbove(Map.of("EUR", 100L))).refundIntake;
+        DirectIntake intake =
+                new DirectIntake(store.engine(StoreFixture.POLICY.withApprovalAbove(Map.of("EUR", 100L))));
 
         assertBooked(intake.accept(StoreFixture.request("RMA-5", payment, new Money(10_000, "EUR"))), 10_000);
     }

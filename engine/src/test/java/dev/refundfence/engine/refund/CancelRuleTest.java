@@ -168,14 +168,14 @@ class CancelRuleTest {
     }
 
     private void assertCancels() {
-        assertThat(store.cancels.cancel(store.rows.key(job))).isInstanceOf(CancellationResult.Cancelled.class);
+        assertThat(store.cancel(store.rows.key(job))).isInstanceOf(CancellationResult.Cancelled.class);
         assertThat(store.rows.job(job).getState()).isEqualTo(RefundState.CANCELLED);
         assertThat(store.rows.paymentOf(job).getReservedMinor()).isZero();
         assertThat(store.rows.openCases(payment)).isEmpty();
     }
 
     private void assertRejects(Class<? extends CancellationResult> result) {
-        assertThat(store.cancels.cancel(store.rows.key(job))).isInstanceOf(result);
+        assertThat(store.cancel(store.rows.key(job))).isInstanceOf(result);
         assertThat(store.rows.paymentOf(job).getReservedMinor()).isEqualTo(1_500);
     }
 }

@@ -186,7 +186,7 @@ class HoldsTest {
     void refund_waiting_for_dispute_can_be_cancelled() {
         report(OPEN);
 
-        assertThat(store.cancels.cancel(store.rows.key(job))).isInstanceOf(CancellationResult.Cancelled.class);
+        assertThat(store.cancel(store.rows.key(job))).isInstanceOf(CancellationResult.Cancelled.class);
         assertThat(store.rows.job(job).getWaitsFor()).isNull();
     }
 

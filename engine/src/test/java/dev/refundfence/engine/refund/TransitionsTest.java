@@ -133,7 +133,7 @@ class TransitionsTest {
     }
 
     private static long cancelled(long job) {
-        store.cancels.cancel(store.rows.key(job));
+        store.cancel(store.rows.key(job));
         return job;
     }
 
@@ -196,7 +196,7 @@ class TransitionsTest {
 
     private static long cancelledBeforeRequest() {
         ValidRefundRequest request = StoreFixture.request(store.payment(), 1_500);
-        store.cancels.cancel(request.key());
+        store.cancel(request.key());
         store.refundIntake.accept(request);
         return store.rows.jobId(request.key());
     }

@@ -155,10 +155,10 @@ class WorkListTest {
 
     @Test
     void refund_requested_by_an_operator_is_listed_as_unpaid_if_the_caller_cancels_it() {
-        store.cancels.cancel(store.rows.key(store.accepted()));
+        store.cancel(store.rows.key(store.accepted()));
         var cancelledByCaller = StoreFixture.request(store.payment(), 1_500);
         store.refundIntake.accept(cancelledByCaller, new Requester.Operator("ann"));
-        store.cancels.cancel(cancelledByCaller.key());
+        store.cancel(cancelledByCaller.key());
         var rejected = StoreFixture.request(store.payment(), 1_500);
         store.refundIntake.accept(rejected, new Requester.Operator("ann"));
         store.transactions.write(sql -> {

@@ -69,7 +69,7 @@ class ActualRefundAmountTest {
         long job = desk.inReview(payment);
         confirm(job, 2_000L);
         assertThat(balance(job)).containsExactly(1_500L, 2_000L, 500L);
-        store.cancels.cancel(store.rows.key(other));
+        store.cancel(store.rows.key(other));
         assertThat(balance(job)).containsExactly(0L, 2_000L, 0L);
         assertThat(store.refundIntake.accept(StoreFixture.request(payment, 1_001)))
                 .isInstanceOf(IntakeResult.Rejected.class);

@@ -13,12 +13,13 @@ import dev.refundfence.core.NextAction;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.Blocked;
 import dev.refundfence.engine.Concurrently;
+import dev.refundfence.engine.DirectIntake;
 import dev.refundfence.engine.Engine;
 import dev.refundfence.engine.ResultCode;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.db.PausePoint;
 import dev.refundfence.engine.db.Paused;
-import dev.refundfence.engine.intake.RefundIntake;
+import dev.refundfence.engine.intake.RequestSource;
 import dev.refundfence.engine.review.rules.OtherRefundTotals;
 import dev.refundfence.engine.review.rules.ResolutionResult;
 import dev.refundfence.engine.review.rules.ReviewState;
@@ -52,8 +53,8 @@ class ApprovalsTest {
     @AutoClose
     private final StoreFixture store = StoreFixture.shared();
 
-    private final RefundIntake intake =
-            store.engine(StoreFixture.POLICY.withApprovalAbove(Map.of("EUR", 1_000L))).refundIntake;
+    private final DirectIntake intake =
+            new DirectIntake(store.engine(StoreFixture.POLICY.withApprovalAbove(Map.of("EUR", 1_000L))));
     private final Approver approvals = new Approver(store.engine);
     private final long job = accepted(new Money(1_500, "EUR"), "ann");
     private final RefundKey key = store.rows.key(job);
@@ -96,7 +97,7 @@ class ApprovalsTest {
         ValidRefundRequest cancelled = StoreFixture.request(payment, 1_000);
         ValidRefundRequest next = StoreFixture.request(payment, 1_000);
         intake.accept(cancelled);
-        store.cancels.cancel(cancelled.key());
+        store.cancel(cancelled.key());
 
         intake.accept(next);
 
@@ -105,7 +106,7 @@ class ApprovalsTest {
 
     @Test
     void rejecting_a_refund_frees_its_amount_for_a_new_request() {
-        RefundIntake limited = withDailyLimit(10_000).refundIntake;
+        DirectIntake limited = new DirectIntake(withDailyLimit(10_000));
         String payment = store.payment();
         ValidRefundRequest whole = StoreFixture.request(payment, 10_000);
         ValidRefundRequest ofCaller = StoreFixture.request(payment, 10_000);
@@ -138,7 +139,7 @@ class ApprovalsTest {
         assertThat(limited.approve(shown, "bob")).isEqualTo("applied");
         assertThat(limited.approve(shown, "bob")).isEqualTo("repeated");
 
-        RefundIntake ofCaller = withDailyLimit(2_000).refundIntake;
+        DirectIntake ofCaller = new DirectIntake(withDailyLimit(2_000));
         assertThat(Stream.of(501, 500)
                         .map(minor -> brief(ofCaller.accept(StoreFixture.request(store.payment(), minor)))))
                 .containsExactly("daily_limit_exceeded", "Accepted");
@@ -318,14 +319,14 @@ class ApprovalsTest {
 
     @Test
     void caller_can_cancel_refund_awaiting_approval() {
-        assertThat(store.cancels.cancel(key)).isInstanceOf(CancellationResult.Cancelled.class);
+        assertThat(store.cancel(key)).isInstanceOf(CancellationResult.Cancelled.class);
 
         assertThat(approvals.approve(shown, "bob")).isEqualTo("REVIEW_CHANGED");
     }
 
     @Test
     void refund_preview_predicts_result_of_real_request_and_stores_nothing() {
-        RefundIntake limited = withDailyLimit(12_000).refundIntake;
+        DirectIntake limited = new DirectIntake(withDailyLimit(12_000));
         String first = store.payment();
         String second = store.payment();
         String disputed = store.payment();
@@ -347,7 +348,7 @@ class ApprovalsTest {
         List<String> predicted = new ArrayList<>();
         for (ValidRefundRequest request : requests) {
             List<Integer> rowsBefore = rowCounts();
-            predicted.add(brief(limited.preview(request, "ann")));
+            predicted.add(brief(limited.engine().refunds.preview(request, RequestSource.operator("ann"))));
             assertThat(rowCounts()).isEqualTo(rowsBefore);
             assertThat(brief(limited.accept(request, new Requester.Operator("ann"))))
                     .isEqualTo(predicted.getLast());

@@ -94,7 +94,7 @@ class MovePaymentTest {
         long refund = store.accepted(payment);
         assertThat(obstacle(store.approve(move, "bob"))).isEqualTo(Obstacle.NOT_APPLICABLE);
 
-        store.cancels.cancel(store.rows.key(refund));
+        store.cancel(store.rows.key(refund));
         desk.apply(move());
 
         assertThat(desk.reasons()).isEmpty();
@@ -164,8 +164,7 @@ class MovePaymentTest {
     }
 
     private IntakeResult ask(Caller caller) {
-        return store.refundIntake.accept(new ValidRefundRequest(
-                keyOf(caller), payment, new Money(1_000, "EUR"), ValidRefundRequest.Extras.NONE));
+        return store.refundIntake.accept(ValidRefundRequest.ofAmount(keyOf(caller), payment, new Money(1_000, "EUR")));
     }
 
     private BatchLine.Request line(Long minor) {

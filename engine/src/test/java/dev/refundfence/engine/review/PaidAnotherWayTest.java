@@ -95,7 +95,7 @@ public class PaidAnotherWayTest {
         ValidRefundRequest tooMuch = StoreFixture.request(store.payment(), 10_001);
         store.refundIntake.accept(tooMuch);
         long cancelled = store.accepted();
-        store.cancels.cancel(store.rows.key(cancelled));
+        store.cancel(store.rows.key(cancelled));
 
         assertThat(List.of(store.rows.jobId(tooMuch.key()), cancelled))
                 .map(job -> obstacle(desk.propose(desk.proposal(job, PAID_ANOTHER_WAY))))

@@ -15,12 +15,14 @@ import dev.refundfence.core.Caller;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.Blocked;
+import dev.refundfence.engine.DirectIntake;
 import dev.refundfence.engine.Engine;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.books.Disputes;
 import dev.refundfence.engine.db.PausePoint;
 import dev.refundfence.engine.db.Paused;
-import dev.refundfence.engine.intake.RefundIntake;
+import dev.refundfence.engine.intake.Canceller;
+import dev.refundfence.engine.intake.RequestSource;
 import dev.refundfence.engine.review.Resolutions.DecisionMode;
 import dev.refundfence.engine.review.rules.Proposal;
 import dev.refundfence.engine.review.rules.Proposal.Details;
@@ -68,7 +70,7 @@ class SingleOperatorLimitsTest {
 
     private final ReviewFixture desk = new ReviewFixture(store);
     private final Engine engine = engine(new ScriptedGateway());
-    private final RefundIntake intake = engine.refundIntake;
+    private final DirectIntake intake = new DirectIntake(engine);
     private final Resolutions resolutions = engine.resolutions;
     private final String payment = store.payment();
 
@@ -141,7 +143,7 @@ class SingleOperatorLimitsTest {
     void double_click_creates_one_refund_and_counts_once_toward_limit() {
         ValidRefundRequest request = seen(payment, 2_000);
         Proposal transfer = transfer(store.payment(), 2_000);
-        intake.preview(request, "ann");
+        engine.refunds.preview(request, RequestSource.operator("ann"));
 
         intake.accept(request, new Requester.Operator("ann"));
         assertThat(intake.accept(request, new Requester.Operator("ann")))
@@ -225,10 +227,9 @@ class SingleOperatorLimitsTest {
         refund(store.payment(), 5_000);
         ValidRefundRequest here = seen(payment, 4_000);
         ValidRefundRequest there = seen(store.payment(), 4_000);
-        RefundIntake otherInstance = StoreFixture.builder(store.pool, new ScriptedGateway())
+        DirectIntake otherInstance = new DirectIntake(StoreFixture.builder(store.pool, new ScriptedGateway())
                 .policy(LIMITS)
-                .build()
-                .refundIntake;
+                .build());
 
         try (var first =
                 Paused.at(PausePoint.BEFORE_COMMIT, () -> intake.accept(here, new Requester.Operator("ann")))) {
@@ -245,7 +246,7 @@ class SingleOperatorLimitsTest {
     void cancelled_refund_counts_toward_the_daily_limit_but_not_the_limit_per_payment() {
         ValidRefundRequest mistyped = seen(payment, 4_500);
         intake.accept(mistyped, new Requester.Operator("ann"));
-        store.cancels.cancelAsOperator(mistyped.key(), "ann");
+        store.cancels.cancel(mistyped.key(), new Canceller.Operator("ann"));
 
         assertThat(refund(payment, 5_000)).isEqualTo(ALONE);
         assertThat(List.of(refund(store.payment(), 2_501), refund(store.payment(), 2_500)))
@@ -298,7 +299,7 @@ class SingleOperatorLimitsTest {
 
         var line = StoreFixture.request(payment, 100);
 
-        assertThat(brief(store.transactions.read(sql -> intake.acceptPreviewed(sql, line, terms, 0))))
+        assertThat(brief(store.transactions.read(sql -> engine.lineIntake.accept(sql, line, terms, 0))))
                 .isEqualTo(WAITS);
         assertThat(resolutions.propose(desk.proposal(desk.inReview(), CONFIRM_NOTHING_MOVED), DecisionMode.BULK))
                 .isInstanceOf(ResolutionResult.AwaitingApproval.class);
@@ -306,7 +307,8 @@ class SingleOperatorLimitsTest {
 
     @Test
     void rejected_request_does_not_count_toward_the_limit() {
-        RefundIntake limited = store.engine(LIMITS.withDailyLimits(Map.of("shop", Map.of("EUR", 4_000L)))).refundIntake;
+        DirectIntake limited =
+                new DirectIntake(store.engine(LIMITS.withDailyLimits(Map.of("shop", Map.of("EUR", 4_000L)))));
         limited.accept(seen(payment, 3_000), new Requester.Operator("ann"));
 
         assertThat(brief(limited.accept(seen(payment, 2_000), new Requester.Operator("ann"))))
@@ -317,7 +319,7 @@ class SingleOperatorLimitsTest {
     @Test
     void refund_submitted_for_approval_cannot_be_self_approved() {
         ValidRefundRequest request = seen(payment, 100);
-        assertThat(brief(intake.alwaysRequiringApproval().accept(request, new Requester.Operator("ann"))))
+        assertThat(brief(intake.accept(request, new RequestSource.Operator("ann", null, true))))
                 .isEqualTo(WAITS);
 
         var approvals = new Approver(store.engine);

@@ -3,6 +3,7 @@ package dev.refundfence.engine.scenarios;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.intake.Canceller;
 import dev.refundfence.engine.review.Approver;
 import dev.refundfence.engine.review.Resolutions;
 import dev.refundfence.engine.review.rules.Proposal.Details;
@@ -100,7 +101,7 @@ class DuplicatesTest extends ReadablePayment {
         long shop = books.accept(3_000);
         assertPossibleDuplicate(shop);
 
-        store.cancels.cancelAsOperator(store.rows.key(desk), "ann");
+        store.cancels.cancel(store.rows.key(desk), new Canceller.Operator("ann"));
 
         assertThat(turn(shop)).isEqualTo("succeeded");
         assertThat(paid()).containsExactly(3_000L);
@@ -179,7 +180,7 @@ class DuplicatesTest extends ReadablePayment {
     void cancelled_refund_does_not_hide_a_possible_duplicate() {
         long shop = books.accept(3_000);
         long desk = requestHavingSeen(DESK, 3_000, 7_000);
-        store.cancels.cancel(store.rows.key(shop));
+        store.cancel(store.rows.key(shop));
 
         refundInDashboard();
 

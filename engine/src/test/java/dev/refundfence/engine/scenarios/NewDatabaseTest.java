@@ -75,11 +75,10 @@ class NewDatabaseTest {
     }
 
     private static String refund(RealAdapter installation, String payment, long amount) {
-        long job = installation.accept(new ValidRefundRequest(
+        long job = installation.accept(ValidRefundRequest.ofAmount(
                 new RefundKey(StoreFixture.SHOP, new OperationKey("RMA-" + amount)),
                 payment,
-                new Money(amount, "EUR"),
-                ValidRefundRequest.Extras.NONE));
+                new Money(amount, "EUR")));
         String state = "ready";
         for (int attempt = 0; attempt < MAX_ATTEMPTS && state.equals("ready"); attempt++) {
             state = installation.turn(job);

@@ -35,7 +35,7 @@ class PaymentCorrectionTest extends PaymentWithAPast {
     private final String wrongId = key("wrong");
 
     private RegistrationResult correct(long minor) {
-        return registrations.correct(payment(id, euros(minor)));
+        return corrections.correct(payment(id, euros(minor)));
     }
 
     @Test
@@ -123,7 +123,7 @@ class PaymentCorrectionTest extends PaymentWithAPast {
         correct(10_000);
         assertThat(books.balance().refundableMinor()).isEqualTo(7_000);
 
-        registrations.correct(payment(wrongId, euros(10_000)));
+        corrections.correct(payment(wrongId, euros(10_000)));
         assertThat(books.balance().refundableMinor()).isEqualTo(10_000);
     }
 
@@ -161,7 +161,7 @@ class PaymentCorrectionTest extends PaymentWithAPast {
         rejectedLater();
 
         assertRejectedWhole(
-                () -> registrations.correct(payment(id, new Money(10_000, "USD"))),
+                () -> corrections.correct(payment(id, new Money(10_000, "USD"))),
                 PAYMENT_CONFLICT,
                 "may have accepted a refund");
         assertThat(correct(10_000)).isInstanceOf(RegistrationResult.AlreadyRegistered.class);
@@ -222,7 +222,7 @@ class PaymentCorrectionTest extends PaymentWithAPast {
         work(job);
         register(new EarlierRefund(3_000, null, old.id, key("old")));
 
-        RegistrationResult answer = registrations.correct(payment(key("second-capture"), euros(10_000)));
+        RegistrationResult answer = corrections.correct(payment(key("second-capture"), euros(10_000)));
 
         work(job);
         assertThat(provider.refunds).containsExactly(old);
@@ -235,7 +235,7 @@ class PaymentCorrectionTest extends PaymentWithAPast {
         register();
         books.inbox.store(books.source(), new Dispute("dp", List.of(id), Dispute.Status.OPEN, euros(3_000), null));
 
-        registrations.correct(payment(wrongId, euros(10_000)));
+        corrections.correct(payment(wrongId, euros(10_000)));
         assertThat(books.balance().disputed()).isFalse();
 
         correct(10_000);
@@ -248,7 +248,7 @@ class PaymentCorrectionTest extends PaymentWithAPast {
         accepted("open", 3_000);
 
         assertRejectedWhole(
-                () -> registrations.correct(payment(id, new Money(10_000, "USD"))), PAYMENT_CONFLICT, "open refund");
+                () -> corrections.correct(payment(id, new Money(10_000, "USD"))), PAYMENT_CONFLICT, "open refund");
     }
 
     @Test
@@ -279,7 +279,7 @@ class PaymentCorrectionTest extends PaymentWithAPast {
         registrations.register(new ValidPaymentRequest(stranger, id, at(wrongId), euros(10_000)));
 
         assertRejectedWhole(
-                () -> registrations.correct(new ValidPaymentRequest(stranger, id, at(charge), euros(99_999))),
+                () -> corrections.correct(new ValidPaymentRequest(stranger, id, at(charge), euros(99_999))),
                 PAYMENT_CONFLICT,
                 "another caller");
     }

@@ -8,14 +8,15 @@ import dev.refundfence.core.EarlierRefund;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
+import dev.refundfence.engine.Refunds;
 import dev.refundfence.engine.Reports;
 import dev.refundfence.engine.StoreFixture;
-import dev.refundfence.engine.intake.RefundRequests;
+import dev.refundfence.engine.intake.PaymentCorrections;
 import dev.refundfence.engine.intake.RegistrationResult;
 import dev.refundfence.engine.intake.Registrations;
+import dev.refundfence.engine.intake.RequestSource;
 import dev.refundfence.engine.scenarios.DashboardProvider.Form;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
-import dev.refundfence.engine.types.Requester;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.PaymentReadException;
@@ -117,7 +118,8 @@ abstract class PaymentWithAPast {
 
     final OnePayment books = new OnePayment(store, provider);
     final Registrations registrations = books.engine.registrations;
-    final RefundRequests requests = books.engine.refundRequests;
+    final PaymentCorrections corrections = books.engine.paymentCorrections;
+    final Refunds refunds = books.engine.refunds;
 
     @BeforeAll
     static void open() {
@@ -157,9 +159,10 @@ abstract class PaymentWithAPast {
     IntakeResult ask(String name, long minor, ValidPaymentRequest carried) {
         var key = new RefundKey(carried == null ? SHOP : carried.caller(), new OperationKey(key(name)));
         String paymentId = carried == null ? id : carried.paymentId();
-        return requests.accept(
-                new ValidRefundRequest(key, paymentId, euros(minor), ValidRefundRequest.Extras.NONE, carried),
-                Requester.SHOP);
+        return refunds.request(
+                new ValidRefundRequest(
+                        key, paymentId, euros(minor), ValidRefundRequest.Extras.NONE, carried, false, null),
+                RequestSource.HTTP);
     }
 
     IntakeResult askHavingSeen(String name, long minor, long seenMinor) {
@@ -173,9 +176,9 @@ abstract class PaymentWithAPast {
 
     private IntakeResult ask(String name, long minor, boolean all, Long seenMinor) {
         var key = new RefundKey(SHOP, new OperationKey(key(name)));
-        return requests.accept(
+        return refunds.request(
                 new ValidRefundRequest(key, id, euros(minor), ValidRefundRequest.Extras.NONE, null, all, seenMinor),
-                Requester.SHOP);
+                RequestSource.HTTP);
     }
 
     long accepted(String name, long minor) {

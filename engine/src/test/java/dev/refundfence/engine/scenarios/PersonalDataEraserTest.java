@@ -391,7 +391,10 @@ class PersonalDataEraserTest {
                 plain.key(),
                 payment,
                 plain.amount(),
-                new ValidRefundRequest.Extras(NAME, Map.of("customer", NAME), false));
+                new ValidRefundRequest.Extras(NAME, Map.of("customer", NAME), false, Map.of()),
+                null,
+                false,
+                null);
     }
 
     private static BatchLine.Request line(String key, String payment) {

@@ -6,10 +6,10 @@ import static dev.refundfence.engine.dispatch.RateLimiter.UNLIMITED;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
+import dev.refundfence.engine.DirectIntake;
 import dev.refundfence.engine.Engine;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.books.Payment;
-import dev.refundfence.engine.intake.RefundIntake;
 import dev.refundfence.engine.review.Resolutions;
 import dev.refundfence.engine.review.rules.Proposal;
 import dev.refundfence.engine.review.rules.ResolutionResult;
@@ -31,9 +31,11 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.UUID;
 
-/** The real store and a built-in adapter with these settings, before its fake provider. A second instance is a restart with other settings. */
+/**
+ * The real store and a built-in adapter with these settings, before its fake provider. A second instance is a restart with other settings.
+ */
 final class RealAdapter {
-    final RefundIntake intake;
+    final DirectIntake intake;
     final Resolutions resolutions;
 
     private final StoreFixture store;
@@ -49,7 +51,7 @@ final class RealAdapter {
         name = type.name();
         account = gateway.account();
         engine = store.engine(new Providers(Map.of(name, gateway)), builder -> builder.lease(Duration.ofHours(1)));
-        intake = engine.refundIntake;
+        intake = new DirectIntake(engine);
         resolutions = engine.resolutions;
     }
 
@@ -70,7 +72,10 @@ final class RealAdapter {
                 new RefundKey(SHOP, new OperationKey(payment)),
                 payment,
                 new Money(3_000, "EUR"),
-                new ValidRefundRequest.Extras(null, metadata, false, fields));
+                new ValidRefundRequest.Extras(null, metadata, false, fields),
+                null,
+                false,
+                null);
     }
 
     long accept(ValidRefundRequest request) {

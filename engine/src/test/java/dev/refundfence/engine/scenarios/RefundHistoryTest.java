@@ -173,7 +173,7 @@ class RefundHistoryTest extends PaymentWithAPast {
     void import_needs_a_refund_id_if_it_could_be_confused_with_a_dashboard_refund() {
         isReadable = false;
         register();
-        store.cancels.cancel(store.rows.key(accepted("cancelled", 3_000)));
+        store.cancel(store.rows.key(accepted("cancelled", 3_000)));
         Refund byHand = provider.make(null, 3_000);
         byHand.madeBy = LONG_AGO.plusSeconds(3_600);
         webhook(byHand);

@@ -34,8 +34,7 @@ class SeenBalanceTest extends PaymentWithAPast {
         askHavingSeen("second", 3_000, 10_000);
         isDown = false;
 
-        assertThat(store.engine.cancellations.cancel(store.rows.key(first)))
-                .isInstanceOf(CancellationResult.Cancelled.class);
+        assertThat(store.cancel(store.rows.key(first))).isInstanceOf(CancellationResult.Cancelled.class);
 
         assertThat(askHavingSeen("second", 3_000, 10_000)).hasFieldOrPropertyWithValue("code", BALANCE_CHANGED);
     }

@@ -403,7 +403,7 @@ class SentFieldsTest {
     private static String rejection(RealAdapter account, ValidRefundRequest request) {
         var rejected = (IntakeResult.Rejected) account.intake.accept(request);
         assertThat(rejected.code()).isEqualTo(RejectionCode.BODY_INVALID);
-        assertThat(account.intake.exists(request.key())).isFalse();
+        assertThat(account.intake.engine().refunds.isStored(request.key())).isFalse();
         return rejected.message();
     }
 }

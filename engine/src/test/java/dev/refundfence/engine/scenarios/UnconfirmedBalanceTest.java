@@ -2,8 +2,8 @@ package dev.refundfence.engine.scenarios;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.engine.DirectIntake;
 import dev.refundfence.engine.StoreFixture;
-import dev.refundfence.engine.intake.RefundIntake;
 import dev.refundfence.engine.scenarios.DashboardProvider.Form;
 import dev.refundfence.provider.ReportedRefund.Status;
 import dev.refundfence.refund.IntakeResult;
@@ -23,7 +23,7 @@ class UnconfirmedBalanceTest {
     private final DashboardProvider provider = new DashboardProvider("undecided");
     private final OnePayment books = new OnePayment(store, provider).register();
     private final DashboardProvider.Refund reported = provider.make(null, 3_000);
-    private final RefundIntake intake = store.refundIntake;
+    private final DirectIntake intake = store.refundIntake;
     private final ValidRefundRequest whole =
             StoreFixture.request(books.balance().payment().paymentId(), 10_000);
 

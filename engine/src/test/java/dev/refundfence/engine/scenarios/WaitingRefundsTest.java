@@ -185,7 +185,7 @@ class WaitingRefundsTest extends ReadablePayment {
         long job = books.accept(3_000);
         turn(job);
 
-        assertThat(store.cancels.cancel(store.rows.key(job))).isInstanceOf(CancellationResult.Cancelled.class);
+        assertThat(store.cancel(store.rows.key(job))).isInstanceOf(CancellationResult.Cancelled.class);
 
         rejection = null;
         assertThat(turn(job)).isEqualTo("cancelled");
@@ -200,7 +200,7 @@ class WaitingRefundsTest extends ReadablePayment {
         refundInDashboard();
         assertThat(turn(job)).isEqualTo("manual_review");
 
-        assertThat(store.cancels.cancel(store.rows.key(job))).isInstanceOf(CancellationResult.Cancelled.class);
+        assertThat(store.cancel(store.rows.key(job))).isInstanceOf(CancellationResult.Cancelled.class);
     }
 
     @Test
@@ -212,7 +212,7 @@ class WaitingRefundsTest extends ReadablePayment {
         turn(job);
         store.rows.execute("UPDATE refund_jobs SET next_action = 'send' WHERE id = " + job);
 
-        assertThat(store.cancels.cancel(store.rows.key(job))).isInstanceOf(CancellationResult.AlreadySent.class);
+        assertThat(store.cancel(store.rows.key(job))).isInstanceOf(CancellationResult.AlreadySent.class);
     }
 
     private long waitingAfterFailedCapture() {
@@ -285,7 +285,7 @@ class WaitingRefundsTest extends ReadablePayment {
         assertThat(List.of(turn(kept), turn(job))).containsOnly("manual_review");
         propose(job, Resolution.BOTH_OWED, Proposal.Details.NONE);
 
-        assertThat(store.cancels.cancel(store.rows.key(job))).isInstanceOf(CancellationResult.Cancelled.class);
+        assertThat(store.cancel(store.rows.key(job))).isInstanceOf(CancellationResult.Cancelled.class);
 
         assertThat(store.engine.workList.find(store.rows.key(job))).isNull();
         assertThat(state(kept)).isEqualTo("ready");
@@ -297,7 +297,7 @@ class WaitingRefundsTest extends ReadablePayment {
         putInReview(job);
         books.resolutions.reject(propose(job, Resolution.PAID_ANOTHER_WAY, Proposal.Details.NONE), "unsure", "bob");
 
-        assertThat(store.cancels.cancel(store.rows.key(job))).isInstanceOf(CancellationResult.InProgress.class);
+        assertThat(store.cancel(store.rows.key(job))).isInstanceOf(CancellationResult.InProgress.class);
     }
 
     private long inReviewBesideDashboardRefund(long minor) {

@@ -7,6 +7,7 @@ import dev.refundfence.engine.ResultCode;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.books.Origin;
 import dev.refundfence.engine.evidence.EvidenceInbox.InboxResult;
+import dev.refundfence.engine.intake.Canceller;
 import dev.refundfence.engine.model.CallOutcome;
 import dev.refundfence.engine.model.ClaimKind;
 import dev.refundfence.engine.model.Event;
@@ -55,7 +56,7 @@ record ScriptedOperation(ScriptSession session, ScriptedRefund refund, StoreFixt
             }
             case Operation.Resolve resolving -> resolve(resolving);
             case Operation.Cancel cancel ->
-                session.cancels.cancel(refund.key).getClass().getSimpleName();
+                session.cancels.cancel(refund.key, Canceller.SHOP).getClass().getSimpleName();
             case Operation.StoreEvent storeEvent -> storeEvent(storeEvent);
             case Operation.Pass pass -> pass(pass.time());
         };

@@ -8,6 +8,7 @@ import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.Reports;
 import dev.refundfence.engine.ResultCode;
 import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.intake.Canceller;
 import dev.refundfence.engine.review.Resolutions;
 import dev.refundfence.engine.review.rules.Proposal.Details;
 import dev.refundfence.engine.review.rules.ResolutionResult;
@@ -65,7 +66,7 @@ class SendRulesReviewTest {
         store.refundIntake.accept(atDesk, new Requester.Operator("ann"));
         assertSendNeedsReview(ReviewReason.POSSIBLE_DUPLICATE);
 
-        store.cancels.cancelAsOperator(atDesk.key(), "ann");
+        store.cancels.cancel(atDesk.key(), new Canceller.Operator("ann"));
 
         assertSendBegins();
     }

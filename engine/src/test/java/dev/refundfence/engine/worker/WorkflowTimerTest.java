@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.intake.RequestSource;
 import dev.refundfence.engine.refund.rules.Decision;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.refund.ClaimResult;
@@ -76,7 +77,7 @@ class WorkflowTimerTest {
     void dispatcher_gives_a_workflow_time_to_claim_its_new_refund() {
         ValidRefundRequest request = StoreFixture.request(store.payment(), 1_500);
 
-        store.refundIntake.withoutWorkflowStart().accept(request);
+        store.refundIntake.accept(request, RequestSource.OWN_WORKFLOW);
 
         RefundJobsRecord row = store.rows.job(store.rows.jobId(request.key()));
         assertThat(row.getDueAt()).isEqualTo(row.getCreatedAt().plus(WORKFLOW_HEAD_START));

@@ -28,15 +28,9 @@ public record ValidRefundRequest(
         boolean all,
         @Nullable Long seenRefundableMinor) {
 
-    /** Creates a request for a specific amount, without an expected balance. */
-    public ValidRefundRequest(
-            RefundKey key, String paymentId, Money amount, Extras extras, @Nullable ValidPaymentRequest payment) {
-        this(key, paymentId, amount, extras, payment, false, null);
-    }
-
-    /** Creates a request for a specific amount of a payment that is already registered. */
-    public ValidRefundRequest(RefundKey key, String paymentId, Money amount, Extras extras) {
-        this(key, paymentId, amount, extras, null);
+    /** A request for a plain amount of a registered payment, without any optional field. */
+    public static ValidRefundRequest ofAmount(RefundKey key, String paymentId, Money amount) {
+        return new ValidRefundRequest(key, paymentId, amount, Extras.NONE, null, false, null);
     }
 
     /**
@@ -51,16 +45,11 @@ public record ValidRefundRequest(
     public record Extras(
             @Nullable String reason, Map<String, String> metadata, boolean bulk, Map<String, Object> providerFields) {
 
-        public static final Extras NONE = new Extras(null, Map.of(), false);
+        public static final Extras NONE = new Extras(null, Map.of(), false, Map.of());
 
         public Extras {
             metadata = Map.copyOf(metadata);
             providerFields = ProviderFields.copyOf(providerFields);
-        }
-
-        /** Creates extras without provider fields. */
-        public Extras(@Nullable String reason, Map<String, String> metadata, boolean bulk) {
-            this(reason, metadata, bulk, Map.of());
         }
     }
 

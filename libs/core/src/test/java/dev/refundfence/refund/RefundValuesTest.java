@@ -18,7 +18,7 @@ class RefundValuesTest {
     private static ValidRefundRequest request(
             String paymentId, long minor, String currency, ValidRefundRequest.Extras extras) {
         RefundKey key = new RefundKey(new Caller("shop"), new OperationKey("refund-1"));
-        return new ValidRefundRequest(key, paymentId, new Money(minor, currency), extras);
+        return new ValidRefundRequest(key, paymentId, new Money(minor, currency), extras, null, false, null);
     }
 
     private static String hash(String paymentId, long minor, String currency) {
@@ -44,7 +44,7 @@ class RefundValuesTest {
 
     @Test
     void request_hash_ignores_reason_and_metadata() {
-        var extras = new ValidRefundRequest.Extras("broken", Map.of("ticket", "7"), true);
+        var extras = new ValidRefundRequest.Extras("broken", Map.of("ticket", "7"), true, Map.of());
 
         assertThat(request("pay-1001", 1500, "TWD", extras).hash()).isEqualTo(hash("pay-1001", 1500, "TWD"));
     }

@@ -15,6 +15,7 @@ import dev.refundfence.app.operator.RefundRequestService.RequestResult;
 import dev.refundfence.core.Caller;
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.books.Payments.StoredPayment;
+import dev.refundfence.engine.intake.RequestSource;
 import dev.refundfence.engine.report.RefundFilter;
 import dev.refundfence.engine.report.RefundQueries;
 import dev.refundfence.engine.report.RefundSearch;
@@ -98,8 +99,9 @@ class RefundDialogController {
         }
         long seen = stored.refundableMinor();
         String newest = newestOtherRefund(stored.payment().caller(), id, key);
-        RequestResult result = service.request(
-                new OperatorRefund(caller, key, id, minor, currency, null, false, seen), true, user.name());
+        RequestResult result = service.preview(
+                new OperatorRefund(caller, key, id, minor, currency, null, false, seen, null),
+                RequestSource.operator(user.name()));
         if (wasSentBefore(result)) {
             return new ModelAndView(redirectToEarlierRefund(result, user, redirect));
         }
@@ -132,14 +134,22 @@ class RefundDialogController {
             throw DeskProblem.DESK_FORM.exception("new_refund.no_reason");
         }
         var refund = new OperatorRefund(
-                shown.caller(), shown.key(), shown.id(), shown.minor(), shown.currency(), why, false, shown.seen());
+                shown.caller(),
+                shown.key(),
+                shown.id(),
+                shown.minor(),
+                shown.currency(),
+                why,
+                false,
+                shown.seen(),
+                null);
         Optional<UnpaidItem> item = UnpaidItem.parse(Objects.requireNonNullElse(shown.item(), ""));
-        RefundRequestService requests = item.map(service::madeFrom).orElse(service);
+        UnpaidItem madeFrom = item.orElse(null);
         String backToPayment = "redirect:"
                 + item.map(it -> user.refundItemLink(shown.caller(), shown.id(), it.text()))
                         .orElse(user.paymentLink(shown.caller(), shown.id()));
         // A dry run first, because a stored rejection would show as a failed refund beside the one of the first tab.
-        RequestResult result = requests.request(refund, true, user.name());
+        RequestResult result = service.preview(refund, new RequestSource.Operator(user.name(), madeFrom, false));
         if (result.status().equals("accepted")) {
             // The balance alone would miss a waiting 20.00 that was withdrawn and made anew in another tab.
             if (!newestOtherRefund(new Caller(shown.caller()), shown.id(), shown.key())
@@ -147,9 +157,7 @@ class RefundDialogController {
                 Notice.flashRejection(redirect, message("request.balance_changed"));
                 return backToPayment;
             }
-            result = shown.alone()
-                    ? requests.request(refund, false, user.name())
-                    : requests.requestApproval(refund, user.name());
+            result = service.request(refund, new RequestSource.Operator(user.name(), madeFrom, !shown.alone()));
         }
         if (wasSentBefore(result)) {
             return redirectToEarlierRefund(result, user, redirect);

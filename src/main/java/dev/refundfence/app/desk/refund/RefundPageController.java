@@ -6,7 +6,8 @@ import dev.refundfence.app.desk.page.CurrentUser;
 import dev.refundfence.app.desk.page.DeskRequests;
 import dev.refundfence.app.desk.page.Notice;
 import dev.refundfence.app.operator.CallerScoped;
-import dev.refundfence.engine.batch.Withdrawals;
+import dev.refundfence.engine.Refunds;
+import dev.refundfence.engine.intake.Canceller;
 import dev.refundfence.refund.CancellationResult;
 import java.time.Instant;
 import java.util.Map;
@@ -26,12 +27,12 @@ public class RefundPageController {
 
     private final RefundViewModels views;
     private final RefundPage page;
-    private final Withdrawals withdrawals;
+    private final Refunds refunds;
 
-    RefundPageController(RefundViewModels views, RefundPage page, Withdrawals withdrawals) {
+    RefundPageController(RefundViewModels views, RefundPage page, Refunds refunds) {
         this.views = views;
         this.page = page;
-        this.withdrawals = withdrawals;
+        this.refunds = refunds;
     }
 
     /** {@code seen} is the time of the newest timeline event that the user saw before. Later events are marked as new. */
@@ -63,7 +64,8 @@ public class RefundPageController {
     @CallerScoped
     String cancel(
             @RequestParam String caller, @RequestParam String key, CurrentUser user, RedirectAttributes redirect) {
-        CancellationResult answer = withdrawals.cancelAsOperator(RefundViewModels.parseKey(caller, key), user.name());
+        CancellationResult answer =
+                refunds.cancel(RefundViewModels.parseKey(caller, key), new Canceller.Operator(user.name()));
         if (answer instanceof CancellationResult.Cancelled) {
             Notice.flashSuccess(redirect, message("refund.was_cancelled"));
         } else {

@@ -12,7 +12,7 @@ import dev.refundfence.app.operator.ResolutionBody;
 import dev.refundfence.core.Caller;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.engine.batch.Withdrawals;
+import dev.refundfence.engine.Refunds;
 import dev.refundfence.engine.intake.RejectedRequests;
 import dev.refundfence.engine.intake.RejectedRequests.Group;
 import dev.refundfence.engine.types.UnpaidItem;
@@ -27,7 +27,10 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.ModelAndView;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
-/** Lists the callers' refund requests that were rejected, wait for a provider or reuse a key, and lets a reviewer dismiss those that are not owed. */
+/**
+ * Lists the callers' refund requests that were rejected, wait for a provider or reuse a key, and lets a reviewer dismiss those that are not
+ * owed.
+ */
 @Controller
 class RejectedRequestsController {
 
@@ -35,11 +38,11 @@ class RejectedRequestsController {
     private static final int MAX_KEYS_NAMED = 5;
 
     private final RejectedRequests rejected;
-    private final Withdrawals withdrawals;
+    private final Refunds refunds;
 
-    RejectedRequestsController(RejectedRequests rejected, Withdrawals withdrawals) {
+    RejectedRequestsController(RejectedRequests rejected, Refunds refunds) {
         this.rejected = rejected;
-        this.withdrawals = withdrawals;
+        this.refunds = refunds;
     }
 
     static String link(String caller, String code) {
@@ -96,7 +99,7 @@ class RejectedRequestsController {
         for (Selection request : requests) {
             boolean isDismissed = switch (request.item()) {
                 case UnpaidItem.OfKey(OperationKey key) ->
-                    withdrawals.dismissRejected(new RefundKey(request.caller(), key), user.name(), why);
+                    refunds.dismissRejected(new RefundKey(request.caller(), key), user.name(), why);
                 case UnpaidItem.Conflict conflict ->
                     rejected.dismissConflict(request.caller(), conflict, user.name(), why);
             };

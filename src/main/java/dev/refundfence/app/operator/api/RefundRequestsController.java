@@ -2,6 +2,7 @@ package dev.refundfence.app.operator.api;
 
 import dev.refundfence.app.operator.CallerScoped;
 import dev.refundfence.app.operator.RefundRequestService;
+import dev.refundfence.engine.intake.RequestSource;
 import dev.refundfence.http.OmittedButNeverNull;
 import dev.refundfence.http.StrictJson;
 import java.security.Principal;
@@ -77,6 +78,7 @@ class RefundRequestsController {
                 all,
                 body.seenRefundableMinor(),
                 body.providerFields());
-        return service.request(line, body.dryRun(), operator.getName());
+        var source = RequestSource.operator(operator.getName());
+        return body.dryRun() ? service.preview(line, source) : service.request(line, source);
     }
 }

@@ -9,8 +9,9 @@ import dev.refundfence.app.operator.ReviewService;
 import dev.refundfence.core.Caller;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.engine.batch.Withdrawals;
+import dev.refundfence.engine.Refunds;
 import dev.refundfence.engine.db.PageCursor;
+import dev.refundfence.engine.intake.Canceller;
 import dev.refundfence.engine.report.RefundDetails;
 import dev.refundfence.engine.report.RefundQueries;
 import dev.refundfence.engine.report.WorkList;
@@ -59,17 +60,17 @@ class ReviewController {
 
     private final Reviews reviews;
     private final WorkList workList;
-    private final RefundQueries refunds;
+    private final RefundQueries queries;
     private final ReviewService service;
-    private final Withdrawals withdrawals;
+    private final Refunds refunds;
 
     ReviewController(
-            Reviews reviews, WorkList workList, RefundQueries refunds, ReviewService service, Withdrawals withdrawals) {
+            Reviews reviews, WorkList workList, RefundQueries queries, ReviewService service, Refunds refunds) {
         this.reviews = reviews;
         this.workList = workList;
-        this.refunds = refunds;
+        this.queries = queries;
         this.service = service;
-        this.withdrawals = withdrawals;
+        this.refunds = refunds;
     }
 
     record ListedReview(@JsonUnwrapped OpenReview review, String version) {}
@@ -138,9 +139,9 @@ class ReviewController {
         // Read the version before the details. A decision must include the current version, so a version that is newer
         // than the details would let an operator decide without having seen the latest change.
         ReviewStateResponse reviewState = ReviewStateResponse.of(service.reviewStateOrThrow(new Subject.OfRefund(key)));
-        RefundDetails details = Objects.requireNonNull(refunds.details(key), "refunds are never deleted");
+        RefundDetails details = Objects.requireNonNull(queries.details(key), "refunds are never deleted");
         return new RefundResponse(
-                details, Objects.requireNonNull(refunds.find(key)).sentFields(), reviewState);
+                details, Objects.requireNonNull(queries.find(key)).sentFields(), reviewState);
     }
 
     /**
@@ -152,7 +153,7 @@ class ReviewController {
     @CallerScoped
     CancelResponse cancelRefund(@PathVariable String caller, @PathVariable String operationKey, Principal operator) {
         RefundKey key = parseRefundKey(caller, operationKey);
-        return switch (withdrawals.cancelAsOperator(key, operator.getName())) {
+        return switch (refunds.cancel(key, new Canceller.Operator(operator.getName()))) {
             case CancellationResult.Cancelled cancelled -> toCancelResponse(key);
             case CancellationResult.CancelledBeforeRequest withdrawnLine -> toCancelResponse(key);
             case CancellationResult.AlreadySent begun ->
@@ -175,7 +176,7 @@ class ReviewController {
     }
 
     private CancelResponse toCancelResponse(RefundKey key) {
-        RefundDetails details = refunds.details(key);
+        RefundDetails details = queries.details(key);
         return new CancelResponse(
                 key.operationKey().value(), RefundState.CANCELLED.word(), details == null ? null : details.refund());
     }

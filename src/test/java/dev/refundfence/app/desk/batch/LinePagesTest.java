@@ -91,7 +91,7 @@ class LinePagesTest {
     void refund_page_warns_if_a_batch_will_also_refund_the_payment() {
         long refund = store.accepted(payment);
         assertThat(ann.open(desk.page("refund", refund)).text()).doesNotContain("Another refund of");
-        store.cancels.cancel(desk.key(refund));
+        store.cancel(desk.key(refund));
 
         file.start();
 

@@ -34,9 +34,10 @@ class FindPagesTest {
 
     private String refundOf(String paymentId, String email) {
         ValidRefundRequest plain = StoreFixture.request(paymentId, 100);
-        var extras = new ValidRefundRequest.Extras(null, Map.of("email", email), false);
-        store.refundIntake.accept(new ValidRefundRequest(plain.key(), paymentId, plain.amount(), extras));
-        store.cancels.cancel(plain.key());
+        var extras = new ValidRefundRequest.Extras(null, Map.of("email", email), false, Map.of());
+        store.refundIntake.accept(
+                new ValidRefundRequest(plain.key(), paymentId, plain.amount(), extras, null, false, null));
+        store.cancel(plain.key());
         return plain.key().operationKey().value();
     }
 

@@ -13,6 +13,7 @@ import dev.refundfence.app.settlement.Settlements;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.batch.BatchLine;
 import dev.refundfence.engine.batch.BatchUploads;
+import dev.refundfence.engine.intake.RequestSource;
 import dev.refundfence.engine.review.Resolutions;
 import dev.refundfence.engine.review.Reviews.OpenReview;
 import dev.refundfence.engine.review.rules.Proposal;
@@ -270,9 +271,9 @@ class InboxTest {
 
     /** The refund's key is the payment's id, which is returned. */
     private static String askedByAnn(String payment) {
-        var refund =
-                new RefundRequestService.OperatorRefund("shop", payment, payment, 100, "EUR", "goodwill", false, null);
-        desk.context.getBean(RefundRequestService.class).requestApproval(refund, "ann");
+        var refund = new RefundRequestService.OperatorRefund(
+                "shop", payment, payment, 100, "EUR", "goodwill", false, null, null);
+        desk.context.getBean(RefundRequestService.class).request(refund, new RequestSource.Operator("ann", null, true));
         return payment;
     }
 

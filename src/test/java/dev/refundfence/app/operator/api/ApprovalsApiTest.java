@@ -6,6 +6,7 @@ import dev.refundfence.app.operator.RefundRequestService;
 import dev.refundfence.app.operator.ResolutionBody;
 import dev.refundfence.app.operator.api.OperatorHttpClient.Response;
 import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.intake.RequestSource;
 import dev.refundfence.engine.review.OperatorPermissions;
 import dev.refundfence.engine.review.Resolutions;
 import dev.refundfence.engine.review.rules.ResolutionResult;
@@ -68,8 +69,8 @@ class ApprovalsApiTest {
     @ValueSource(strings = {"vera", "removed"})
     void refund_cannot_be_approved_if_the_operator_who_requested_it_has_lost_access(String author) {
         var asked = new RefundRequestService.OperatorRefund(
-                "desk-shop", name, "pay-" + name, 600, "TWD", null, false, null);
-        fixture.bean(RefundRequestService.class).request(asked, false, author);
+                "desk-shop", name, "pay-" + name, 600, "TWD", null, false, null, null);
+        fixture.bean(RefundRequestService.class).request(asked, RequestSource.operator(author));
         String key = fixture.lookedUp(5_000, "TWD");
         var before = fixture.builder()
                 .policy(StoreFixture.POLICY)

@@ -23,6 +23,7 @@ import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.books.Payment;
 import dev.refundfence.engine.db.DatabaseLogin;
 import dev.refundfence.engine.db.Databases;
+import dev.refundfence.engine.intake.RequestSource;
 import dev.refundfence.engine.login.SsoAccounts;
 import dev.refundfence.engine.migration.Schema;
 import dev.refundfence.engine.review.OperatorPermissions;
@@ -213,11 +214,10 @@ final class ReviewApiFixture implements AutoCloseable {
     /** Creates a refund that waits for its first send, and returns its key. */
     String unsent(long minor, String currency) {
         String name = payment(minor, currency);
-        engine.refundIntake.accept(new ValidRefundRequest(
-                new RefundKey(SHOP, new OperationKey(name)),
-                "pay-" + name,
-                new Money(minor, currency),
-                ValidRefundRequest.Extras.NONE));
+        engine.refunds.request(
+                ValidRefundRequest.ofAmount(
+                        new RefundKey(SHOP, new OperationKey(name)), "pay-" + name, new Money(minor, currency)),
+                RequestSource.HTTP);
         return name;
     }
 

@@ -67,7 +67,7 @@ class OutboxTest {
     void new_event_waits_for_delivery_in_progress() {
         long job = store.accepted();
         OutgoingEvent accepted = takeSingleEvent();
-        store.cancels.cancel(store.rows.key(job));
+        store.cancel(store.rows.key(job));
         assertThat(outbox.takeDue(StoreFixture.SHOP, 10, LEASE)).isEmpty();
         outbox.markDelivered(accepted.id());
         assertThat(takeSingleEvent().type()).isEqualTo("refund.cancelled");
