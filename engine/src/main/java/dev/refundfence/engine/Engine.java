@@ -239,8 +239,7 @@ public final class Engine {
         cancellations = new Cancellations(transactions);
 
         operatorPermissions = new OperatorPermissions(settings.operatorRoles, aloneLimits);
-        resolutions = new Resolutions(
-                transactions, providers, paymentReader::readBeforePaying, operatorPermissions, dailyLimits);
+        resolutions = new Resolutions(transactions, providers, paymentReader, operatorPermissions, dailyLimits);
         reviews = new Reviews(transactions);
 
         var batchProviders = new BatchProviders(
@@ -280,7 +279,7 @@ public final class Engine {
         personalDataEraser = new PersonalDataEraser(transactions, settings.retention);
     }
 
-    /** {@code database} must come from {@link Databases}, which sets the isolation level. */
+    /** {@code database} must come from {@code Databases}, which sets the isolation level. */
     public static Builder builder(DataSource database, Providers providers) {
         return new Builder(database, providers);
     }

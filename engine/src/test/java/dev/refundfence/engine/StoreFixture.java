@@ -10,6 +10,7 @@ import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.books.LockedPayment;
 import dev.refundfence.engine.books.Payment;
+import dev.refundfence.engine.books.PaymentLocks;
 import dev.refundfence.engine.books.Payments;
 import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.db.DatabaseLogin;
@@ -520,7 +521,7 @@ public final class StoreFixture implements AutoCloseable {
 
     /** Recomputes the payment's balance and cases, as the engine does after its rows change. */
     public static PaymentBooks recount(Tx sql, String caller, String paymentId) {
-        LockedPayment payment = LockedPayment.lockExisting(sql, caller, paymentId);
+        LockedPayment payment = PaymentLocks.lockExisting(sql, caller, paymentId);
         payment.markForRecount();
         return payment.books();
     }

@@ -47,22 +47,35 @@ final class Sweep {
      */
     @Scheduled(fixedDelayString = "${refunds.sweep-every:5s}", initialDelayString = "${refunds.sweep-every:5s}")
     void sweep() {
+        run("releasing refunds after a top-up", this::releaseToppedUp);
+        run("matching provider events", this::matchOrphans);
+        run("erasing personal data", personalContent::eraseNextExpired);
+        run("deleting expired uploads", waitingFiles::deleteExpired);
+        run("deleting resolved requests", rejectedRequests::deleteResolved);
+    }
+
+    /** One task's failure must not keep the others from running. */
+    private static void run(String name, Runnable task) {
         try {
-            int pages = 0;
-            while (pages++ < MAX_PAGES && lowBalances.releaseToppedUp(PAGE_SIZE).size() >= PAGE_SIZE) {
-                LOG.debug("released a full page of refunds after a top-up, continuing with the next page");
-            }
-
-            int matched = orphanMatcher.matchNext(PAGE_SIZE);
-            if (matched > 0) {
-                LOG.info("matched {} provider events that arrived before their refund was stored", matched);
-            }
-            personalContent.eraseNextExpired();
-            waitingFiles.deleteExpired();
-            rejectedRequests.deleteResolved();
-
+            task.run();
         } catch (DatabaseFailedException | CommitUnknownException e) {
-            LOG.warn("periodic housekeeping failed, will retry: {}", e.getMessage());
+            LOG.warn("periodic housekeeping failed while {}, will retry: {}", name, e.getMessage());
+        } catch (RuntimeException e) {
+            LOG.error("periodic housekeeping failed while {}, will retry", name, e);
+        }
+    }
+
+    private void releaseToppedUp() {
+        int pages = 0;
+        while (pages++ < MAX_PAGES && lowBalances.releaseToppedUp(PAGE_SIZE).size() >= PAGE_SIZE) {
+            LOG.debug("released a full page of refunds after a top-up, continuing with the next page");
+        }
+    }
+
+    private void matchOrphans() {
+        int matched = orphanMatcher.matchNext(PAGE_SIZE);
+        if (matched > 0) {
+            LOG.info("matched {} provider events that arrived before their refund was stored", matched);
         }
     }
 }

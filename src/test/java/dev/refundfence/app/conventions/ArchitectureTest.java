@@ -4,25 +4,38 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaCall;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaMethodCall;
+import com.tngtech.archunit.core.domain.properties.HasName;
+import com.tngtech.archunit.core.domain.properties.HasOwner;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import dev.refundfence.engine.db.Tx;
+import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.SingleAttemptHttpClient;
 import dev.refundfence.services.Folders;
+import dev.refundfence.sql.TransactionRunner;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.Statement;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jooq.DSLContext;
-import org.junit.jupiter.api.Tag;
+import org.jooq.TableRecord;
+import org.jooq.UpdatableRecord;
+import org.jooq.impl.DSL;
 import org.junit.jupiter.api.Test;
 
 /** Checks which packages may depend on which, and where each library may be used. */
-@Tag("slow")
 class ArchitectureTest {
 
     private static final String BASE = "dev.refundfence";
@@ -37,10 +50,10 @@ class ArchitectureTest {
             "schema",
             "db",
             "books",
-            "fence",
+            "refund",
+            "evidence",
             "dispatch",
-            "inbox",
-            "calls",
+            "worker",
             "intake",
             "review",
             "batch",
@@ -56,26 +69,19 @@ class ArchitectureTest {
             "db.CaseInsensitiveLookup",
             "db.DatabaseClock",
             "books.PaymentTables",
+            "books.PaymentLocks",
+            "books.PaymentRegistry",
+            "books.BooksReader",
             "books.DisputeReports",
             "books.Disputes",
             "books.Cases",
             "books.LockedOutflow",
             "books.Outflows",
             "books.outbox.OutboxWriter",
-            "fence.rules.EvidenceFold",
-            "fence.rules.Observation",
-            "fence.evidence.ObservationLog",
-            "fence.evidence.OutcomeColumns",
-            "fence.CancelRule",
-            "fence.EvidenceApplier",
-            "fence.Jobs",
-            "fence.LockedRefund",
-            "fence.RefundHistory",
-            "refund.Schedule",
-            "fence.Transitions",
+            "evidence.OutflowRecorder",
+            "evidence.ReconcileTriggers",
             "dispatch.WorkQueue");
 
-    /** Books and fence are one layer: when a payment changes, it wakes its refunds. This is the only call from books to fence. */
     private static final Pattern ENGINE_PACKAGE =
             Pattern.compile("dev\\.refundfence\\.engine\\.([a-z.]*)(?<=\\.)[A-Z]");
 
@@ -85,7 +91,10 @@ class ArchitectureTest {
 
     private static final Pattern BATCH_LABEL = Pattern.compile("BATCH_ID|[gs]etBatchId|batchId\\(|Requester\\.Batch");
 
-    private static final JavaClasses CODE = new ClassFileImporter()
+    private static final Set<String> WRITES =
+            Set.of("update", "insertInto", "mergeInto", "delete", "deleteFrom", "truncate");
+
+    static final JavaClasses CODE = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())
             .withImportOption(location -> !location.contains("-tests.jar"))
             .importPackages(BASE);
@@ -163,17 +172,34 @@ class ArchitectureTest {
                 .check(CODE);
     }
 
+    /**
+     * {@code Tx.update(REFUND_JOBS)} does not compile. These rules close the other ways to write the table: its updatable record, a plain
+     * jOOQ context, and statements that are built without a context. RowWritersTest covers SQL in strings.
+     */
     @Test
-    void no_class_that_runs_sql_calls_a_provider() {
-        assertThat(CODE.stream()
-                        .filter(type -> uses(type, ProviderGateway.class) || uses(type, SingleAttemptHttpClient.class)))
+    void only_the_refund_package_can_write_refunds() {
+        noClasses()
+                .that()
+                .resideOutsideOfPackages(ENGINE + ".refund", ENGINE + ".schema..")
+                .should()
+                .dependOnClassesThat()
+                .belongToAnyOf(RefundJobsRecord.class)
+                .check(CODE);
+        noClasses()
+                .that()
+                .resideOutsideOfPackages(ENGINE + ".refund", ENGINE + ".migration", BASE + ".sql")
+                .should()
+                .dependOnClassesThat()
+                .belongToAnyOf(DSLContext.class, UpdatableRecord.class, TableRecord.class)
+                .check(CODE);
+        assertThat(calls(CODE.stream().filter(type -> !type.getPackageName().equals(ENGINE + ".refund"))))
+                .filteredOn(call -> call.getTargetOwner().isEquivalentTo(DSL.class))
                 .isNotEmpty()
-                .noneMatch(type -> uses(type, DSLContext.class));
+                .noneMatch(call -> WRITES.contains(call.getName()));
     }
 
-    private static boolean uses(JavaClass user, Class<?> used) {
-        return user.getDirectDependenciesFromSelf().stream()
-                .anyMatch(use -> use.getTargetClass().isEquivalentTo(used));
+    private static Stream<JavaMethodCall> calls(Stream<JavaClass> from) {
+        return from.flatMap(type -> type.getMethodCallsFromSelf().stream());
     }
 
     // Reads the sources, because the compiler inlines constants, and ArchUnit then misses the dependency.
@@ -204,7 +230,7 @@ class ArchitectureTest {
     void core_does_not_depend_on_batches() throws IOException {
         Path engine = Folders.home().resolve("engine/src/main/java/" + ENGINE.replace('.', '/'));
         List<String> storeOrShowTheLabel =
-                List.of("RefundWriter.java", "PaymentTables.java", "Jobs.java", "OutboxWriter.java");
+                List.of("RefundDraft.java", "RefundColumns.java", "Refund.java", "RefundEvents.java");
         for (String feature : FEATURES.subList(FEATURES.indexOf("db"), FEATURES.indexOf("batch"))) {
             try (Stream<Path> files = Files.walk(engine.resolve(feature))) {
                 assertThat(files.filter(Files::isRegularFile)).isNotEmpty().allSatisfy(file -> {
@@ -229,6 +255,10 @@ class ArchitectureTest {
                 .should()
                 .dependOnClassesThat()
                 .belongToAnyOf(internals)
+                .orShould()
+                .dependOnClassesThat(JavaClass.Predicates.resideInAPackage(ENGINE + ".refund")
+                        .and(DescribedPredicate.not(
+                                JavaClass.Predicates.belongTo(JavaClass.Predicates.simpleName("WaitingRefunds")))))
                 .check(CODE);
     }
 
@@ -244,13 +274,20 @@ class ArchitectureTest {
     }
 
     @Test
-    void jooq_is_used_only_in_the_engine_and_the_sql_module() {
+    void only_the_engine_and_the_sql_module_run_sql() {
         noClasses()
                 .that()
-                .resideOutsideOfPackages(BASE + ".sql..", ENGINE + "..")
+                .resideOutsideOfPackages(BASE + ".sql..", ENGINE + "..", BASE + ".services..")
                 .should()
                 .dependOnClassesThat()
-                .resideInAnyPackage("org.jooq..")
+                .resideInAnyPackage("org.jooq..", "org.springframework.jdbc.core..")
+                .orShould()
+                .dependOnClassesThat()
+                .belongToAnyOf(Tx.class, Connection.class, Statement.class, PreparedStatement.class)
+                .orShould()
+                .callMethodWhere(JavaCall.Predicates.target(HasOwner.Predicates.With.<JavaClass>owner(
+                                JavaClass.Predicates.assignableTo(TransactionRunner.class)))
+                        .and(JavaCall.Predicates.target(HasName.Predicates.nameMatching("run|read|write"))))
                 .check(CODE);
     }
 
@@ -310,9 +347,7 @@ class ArchitectureTest {
     /** For MySQL jOOQ writes them with a row alias or a list of derived columns, which the embedded MariaDB rejects. */
     @Test
     void no_statement_uses_syntax_that_mariadb_rejects() {
-        assertThat(CODE.stream()
-                        .flatMap(type -> type.getMethodCallsFromSelf().stream())
-                        .map(call -> call.getTarget().getFullName()))
+        assertThat(calls(CODE.stream()).map(call -> call.getTarget().getFullName()))
                 .filteredOn(method -> method.startsWith("org.jooq."))
                 .isNotEmpty()
                 .noneMatch(method ->

@@ -1,5 +1,4 @@
 package dev.refundfence.app.fence;
-import dev.refundfence.engine.evidence.CallResults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -13,6 +12,7 @@ import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
+import dev.refundfence.engine.evidence.CallResults;
 import dev.refundfence.engine.evidence.StoreOutcome;
 import dev.refundfence.engine.intake.RefundIntake;
 import dev.refundfence.engine.refund.rules.CallResult;
@@ -60,10 +60,10 @@ class LateWorkerIT {
     private FencedWrites writes;
 
     @Autowired
-private CallResults results;
+    private CallResults results;
 
-@Autowired
-private Providers providers;
+    @Autowired
+    private Providers providers;
 
     /** A refund that the stalled worker holds. Its payment has the same name, and room for a second refund. */
     private record Held(String name, RefundKey key, Fence fence) {}

@@ -117,7 +117,8 @@ record LateWorkerDemo(Stack stack, DemoLedger ledger, ApplicationTables tables, 
                 "  Worker B takes over, and checks with the ledger before sending anything (%s).%n",
                 String.join("; ", tables.describeProviderCalls(PAYMENT_ID)));
 
-        StoreOutcome stored = workerA.callResults.store(new CallResult(key, fence, NextAction.SEND, sent.outcome(), sent.response()));
+        StoreOutcome stored =
+                workerA.callResults.store(new CallResult(key, fence, NextAction.SEND, sent.outcome(), sent.response()));
         boolean kept = stored == StoreOutcome.LATE;
         out.printf("  Worker A wakes up and stores its response: %s.%n", kept ? "kept as evidence" : stored);
         WriteResult written = workerA.fencedWrites.write(fence, Verdict.RESCHEDULE);

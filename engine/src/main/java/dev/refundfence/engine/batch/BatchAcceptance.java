@@ -10,6 +10,7 @@ import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.books.LockedPayment;
 import dev.refundfence.engine.books.Outflows;
+import dev.refundfence.engine.books.PaymentLocks;
 import dev.refundfence.engine.books.Payments.StoredPayment;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.db.Tx;
@@ -297,7 +298,7 @@ record BatchAcceptance(
 
     /** Null if the payment is not registered. */
     private @Nullable LockedPayment lockPayment(Tx tx, CheckedLine line) {
-        return LockedPayment.lock(tx, batch.getCaller(), line.checked().getPaymentId());
+        return PaymentLocks.lock(tx, batch.getCaller(), line.checked().getPaymentId());
     }
 
     /** Moves {@code batches.accepted_lines} up to the first line that still waits. Returns whether it has moved. */

@@ -5,6 +5,7 @@ import static dev.refundfence.engine.schema.Tables.PAYMENTS;
 
 import dev.refundfence.core.Caller;
 import dev.refundfence.core.PaymentIds;
+import dev.refundfence.engine.books.BooksReader;
 import dev.refundfence.engine.books.Disputes;
 import dev.refundfence.engine.books.KnownPayments;
 import dev.refundfence.engine.books.Payment;
@@ -227,7 +228,7 @@ final class CheckedPayments implements KnownPayments {
 
     private List<ProjectedPayment> readPaymentsAfterEarlierLines(Tx tx, Set<String> ids) {
         List<PaymentsRecord> rows = PaymentTables.findAll(tx, caller, ids);
-        Map<String, CompleteBooks> books = rows.isEmpty() ? Map.of() : PaymentTables.readBooks(tx, caller, rows);
+        Map<String, CompleteBooks> books = rows.isEmpty() ? Map.of() : BooksReader.readBooks(tx, caller, rows);
         Map<String, ProjectedPayment> entries = new HashMap<>();
         for (PaymentsRecord row : rows) {
             CompleteBooks seen = Objects.requireNonNull(books.get(row.getPaymentId()));

@@ -76,7 +76,7 @@ public final class Disputes {
         List<DisputeReportsRecord> earlier = DisputeReports.findAll(tx, at, dispute.id());
         boolean isSaved = DisputeReports.saveIfNewest(tx, at, dispute, fromRead, earlier);
         // Look for the payment after saving, because a concurrent registration may have missed this report.
-        LockedPayment payment = LockedPayment.lock(tx, at);
+        LockedPayment payment = PaymentLocks.lock(tx, at);
         // Two reports of this loss have different amounts, and we store only the newest. Check with the provider once
         // the payment is registered.
         if (payment == null && isLossOfAnotherAmount(dispute, earlier)) {
@@ -216,7 +216,7 @@ public final class Disputes {
      * @param took how long the read took
      */
     public static boolean readAgainIfOutdated(Tx tx, Payment.ProviderRef at, Dispute shown, Duration took) {
-        LockedPayment payment = LockedPayment.lock(tx, at);
+        LockedPayment payment = PaymentLocks.lock(tx, at);
         Instant now = DatabaseClock.read(tx);
         Function<Field<Instant>, Condition> duringRead =
                 time -> time.gt(now.minus(took)).and(time.lt(now));
@@ -319,7 +319,7 @@ public final class Disputes {
                 .intoGroups(DISPUTE_REPORTS.DISPUTE_ID)
                 .values();
         if (!disputes.isEmpty()) {
-            LockedPayment payment = Objects.requireNonNull(LockedPayment.lock(tx, at));
+            LockedPayment payment = Objects.requireNonNull(PaymentLocks.lock(tx, at));
             updateDisputeOpen(payment);
             for (List<DisputeReportsRecord> reports : disputes) {
                 boolean raisesBalance =

@@ -40,7 +40,7 @@ final class ExternalMoneyEvents {
     }
 
     private static @Nullable String secondPaymentId(Tx tx, OutflowsRecord row) {
-        return LockedPayment.lockExisting(tx, row.getCaller(), row.getPaymentId())
+        return PaymentLocks.lockExisting(tx, row.getCaller(), row.getPaymentId())
                 .secondId();
     }
 

@@ -92,7 +92,7 @@ public final class LockedOutflow {
     }
 
     private static @Nullable LockedPayment lockPayment(Tx tx, OutflowsRecord row) {
-        return row.getCaller() == null ? null : LockedPayment.lockExisting(tx, row.getCaller(), row.getPaymentId());
+        return row.getCaller() == null ? null : PaymentLocks.lockExisting(tx, row.getCaller(), row.getPaymentId());
     }
 
     /**
@@ -308,7 +308,7 @@ public final class LockedOutflow {
                     .where(OUTFLOWS.ID.eq(row.getId()))
                     .execute();
             List<LockedPayment> payments =
-                    LockedPayment.lock(tx, row.getProvider(), row.getProviderAccount(), paymentIds);
+                    PaymentLocks.lock(tx, row.getProvider(), row.getProviderAccount(), paymentIds);
             setPayment(payments.isEmpty() ? null : payments.getFirst().row);
             if (!Outflows.isRefundLinkTrusted(rowAsLocked)) {
                 unlinkFromRefund();
@@ -322,7 +322,7 @@ public final class LockedOutflow {
      * stays linked to its refund, so it opens a case and stops the replacement refund from being sent.
      */
     private boolean mayIdentifyPaymentOf(OwnRefund job, List<String> paymentIds) {
-        PaymentsRecord payment = LockedPayment.lockExisting(tx, job.caller(), job.paymentId()).row;
+        PaymentsRecord payment = PaymentLocks.lockExisting(tx, job.caller(), job.paymentId()).row;
         boolean wasSentToOldId = job.firstSentAt() != null
                 && payment.getIdCorrectedAt() != null
                 && job.firstSentAt().isBefore(payment.getIdCorrectedAt());

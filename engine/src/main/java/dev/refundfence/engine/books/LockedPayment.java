@@ -2,34 +2,20 @@ package dev.refundfence.engine.books;
 
 import static dev.refundfence.engine.schema.Tables.PAYMENTS;
 
-import dev.refundfence.core.Caller;
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.books.Payments.StoredPayment;
 import dev.refundfence.engine.books.rules.CompleteBooks;
-import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.PaymentBooks;
-import dev.refundfence.engine.db.DatabaseClock;
-import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.db.Tx;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import dev.refundfence.engine.types.ReportSource;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.sql.DuplicateKeyException;
 import java.time.Instant;
-import java.util.Collection;
 import java.util.EnumSet;
-import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
-import org.jooq.Condition;
-import org.jooq.Record;
-import org.jooq.SelectWhereStep;
-import org.jooq.Table;
-import org.jooq.exception.DataAccessException;
-import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,13 +23,9 @@ import org.jspecify.annotations.Nullable;
  * the payment's refunds and outflows ({@link PaymentBooks}). Before the commit, {@link #recount} stores the resulting balance and cases. Not
  * thread-safe.
  *
- * <p>To avoid deadlocks, a transaction waits for a payment only if that is its first lock. For example, a webhook moves a refund from one payment to another,
- * and the second payment is already locked. Instead of waiting, the transaction restarts and locks both payments in ID order.
+ * <p>{@link PaymentLocks} takes the lock.
  */
 public final class LockedPayment implements Tx.PaymentLock {
-
-    // The errors of FOR UPDATE NOWAIT on a locked row: 3572 in MySQL, and a lock-wait timeout in MariaDB.
-    private static final Set<Integer> LOCK_BUSY_ERRORS = Set.of(3572, Transactions.LOCK_WAIT_TIMEOUT);
 
     public final Tx tx;
 
@@ -57,210 +39,11 @@ public final class LockedPayment implements Tx.PaymentLock {
     private final Set<PaymentChange> changes = EnumSet.noneOf(PaymentChange.class);
     private boolean needsRecount;
 
-    private LockedPayment(Tx tx, PaymentsRecord row, Instant lockedAt) {
+    LockedPayment(Tx tx, PaymentsRecord row, Instant lockedAt) {
         this.tx = tx;
         this.row = row;
         this.lockedAt = lockedAt;
         this.asLocked = StoredPayment.of(row);
-    }
-
-    private static Stream<LockedPayment> held(Tx tx) {
-        return tx.lockedPayments().map(LockedPayment.class::cast);
-    }
-
-    private static Optional<LockedPayment> held(Tx tx, Payment.ProviderRef at) {
-        return held(tx).filter(payment -> payment.providerRef().equals(at)).findAny();
-    }
-
-    /** Locks the payment; null if this caller has no such payment. */
-    public static @Nullable LockedPayment lock(Tx tx, String caller, String paymentId) {
-        for (LockedPayment held : held(tx).toList()) {
-            if (held.row.getCaller().equals(caller) && held.row.getPaymentId().equals(paymentId)) {
-                return held;
-            }
-        }
-        Supplier<List<Payment.ProviderRef>> lockOnRestart =
-                () -> Stream.ofNullable(PaymentTables.find(tx, caller, paymentId))
-                        .map(PaymentTables::providerRef)
-                        .toList();
-        List<LockedPayment> found = lock(tx, PAYMENTS, PaymentTables.isPayment(caller, paymentId), lockOnRestart);
-        return found.isEmpty() ? null : found.getFirst();
-    }
-
-    public static LockedPayment lockExisting(Tx tx, String caller, String paymentId) {
-        return Objects.requireNonNull(lock(tx, caller, paymentId), "payments are never deleted");
-    }
-
-    /** Locks the payment with this ID at the provider; null if it is not registered. */
-    public static @Nullable LockedPayment lock(Tx tx, Payment.ProviderRef at) {
-        List<LockedPayment> found = lock(tx, at.provider(), at.account(), List.of(at.providerPaymentId()));
-        return found.isEmpty() ? null : found.getFirst();
-    }
-
-    /**
-     * Locks the registered payments among these IDs. A registration that is not committed yet behaves like a lock held by another
-     * transaction.
-     */
-    public static List<LockedPayment> lock(
-            Tx tx, String provider, String account, Collection<String> providerPaymentIds) {
-
-        List<Payment.ProviderRef> refs = providerPaymentIds.stream()
-                .distinct()
-                .sorted()
-                .map(id -> new Payment.ProviderRef(provider, account, id))
-                .toList();
-        List<Payment.ProviderRef> missing =
-                refs.stream().filter(at -> held(tx, at).isEmpty()).toList();
-        if (!missing.isEmpty()) {
-            Condition which = DSL.and(
-                    PAYMENTS.PROVIDER.eq(provider),
-                    PAYMENTS.PROVIDER_ACCOUNT.eq(account),
-                    PAYMENTS.PROVIDER_PAYMENT_ID.in(missing.stream()
-                            .map(Payment.ProviderRef::providerPaymentId)
-                            .toList()));
-            lock(tx, PAYMENTS.forceIndex("uk_payments_one_owner"), which, () -> missing);
-        }
-        return refs.stream().flatMap(at -> held(tx, at).stream()).toList();
-    }
-
-    private static List<LockedPayment> lock(
-            Tx tx, Table<?> from, Condition which, Supplier<List<Payment.ProviderRef>> lockOnRestart) {
-        boolean mayWait = tx.noteLockAndMayWait();
-        try {
-            var lock = selectWithTime(tx, from).where(which).forUpdate();
-            return (mayWait ? lock : lock.noWait()).fetch(row -> hold(tx, row));
-        } catch (DataAccessException e) {
-            if (mayWait || !LOCK_BUSY_ERRORS.contains(Transactions.errorCode(e))) {
-                throw e;
-            }
-            // All payments of one transaction belong to the same provider account.
-            List<Payment.ProviderRef> all = Stream.concat(
-                            lockOnRestart.get().stream(), held(tx).map(LockedPayment::providerRef))
-                    .toList();
-            List<String> ids =
-                    all.stream().map(Payment.ProviderRef::providerPaymentId).toList();
-            throw new Transactions.RestartTransactionException(
-                    again -> lock(
-                            again, all.getFirst().provider(), all.getFirst().account(), ids),
-                    e);
-        }
-    }
-
-    private static SelectWhereStep<Record> selectWithTime(Tx tx, Table<?> payments) {
-        return tx.select(PAYMENTS.fields()).select(DatabaseClock.NOW).from(payments);
-    }
-
-    /** Returns the object for a row that this transaction has locked. There is exactly one object per row and transaction. */
-    private static LockedPayment hold(Tx tx, Record selected) {
-        PaymentsRecord row = selected.into(PAYMENTS);
-        Instant now = selected.get(DatabaseClock.NOW);
-        return held(tx, PaymentTables.providerRef(row)).orElseGet(() -> {
-            var payment = new LockedPayment(tx, row, now);
-            tx.addLockedPayment(payment);
-            return payment;
-        });
-    }
-
-    /**
-     * Stores a new payment, and applies what the provider reported about it before its registration, such as refunds and disputes. Throws
-     * {@link DuplicateKeyException} if the caller's ID or the provider's ID of the payment is registered already.
-     */
-    public static StoredPayment insert(Tx tx, Payment payment, FieldsFromFile fromFile) {
-        tx.noteLockAndMayWait();
-        PaymentsRecord row = PaymentTables.newRow(payment);
-        row.setIdFromFile(fromFile.id());
-        row.setAmountFromFile(fromFile.amount());
-        tx.insertInto(PAYMENTS)
-                .set(row)
-                .set(PAYMENTS.CREATED_AT, DatabaseClock.NOW)
-                .execute();
-        return applyEarlierReports(tx, payment.providerRef())
-                ? lockExisting(tx, row.getCaller(), row.getPaymentId()).snapshot()
-                : StoredPayment.of(row);
-    }
-
-    /** Applies the reports that arrived for this provider ID before the payment was registered. Returns whether there were any. */
-    private static boolean applyEarlierReports(Tx tx, Payment.ProviderRef at) {
-        boolean any = Outflows.attachEarlierOutflows(tx, at);
-        any |= PaymentReads.applyRequestFromBeforeRegistration(tx, at);
-        any |= Disputes.applyEarlierReports(tx, at);
-        return any;
-    }
-
-    static void copyRegistrationToRow(PaymentsRecord row, Payment payment) {
-        row.setProvider(payment.providerRef().provider());
-        row.setProviderAccount(payment.providerRef().account());
-        row.setProviderPaymentId(payment.providerRef().providerPaymentId());
-        row.setSeller(payment.seller());
-        row.setCurrency(payment.captured().currency());
-        row.setCapturedMinor(payment.captured().minor());
-    }
-
-    /**
-     * Replaces the payment's registration. If the provider ID changes, the outflows and disputes of the old ID are detached, and those of
-     * the new ID are attached. The failed outflows of our own sends stay attached, so that a late report still finds its refund.
-     *
-     * @throws DuplicateKeyException if the new provider ID is already registered
-     */
-    public void replaceRegistration(Payment payment) {
-        boolean moves = !payment.providerRef().equals(providerRef());
-        if (moves) {
-            CompleteBooks books = allBooks();
-            for (Outflow reported : books.outflows()) {
-                if (books.isOfSentRefund(reported)) {
-                    continue;
-                }
-                LockedOutflow outflow = LockedOutflow.lock(tx, reported.id());
-                outflow.detachFromPayment(row.getProviderPaymentId());
-                outflow.save();
-            }
-            row.setDisputeOpen(false);
-            row.setProviderLimitMinor(null);
-        }
-        if (moves || !Objects.equals(payment.seller(), row.getSeller())) {
-            row.setIdCorrectedAt(DatabaseClock.read(tx));
-            // A read of the old payment may be in progress. Its result must not allow a send.
-            PaymentReads.invalidateRunningReads(this);
-        }
-        copyRegistrationToRow(row, payment);
-        note(PaymentChange.REGISTRATION);
-        markForRecount();
-        recount();
-        if (moves) {
-            applyEarlierReports(tx, payment.providerRef());
-        }
-    }
-
-    /**
-     * Moves the payment, with its outflows and disputes, to another caller under the same ID. This row remains and is
-     * {@linkplain Payment#isMovedAway marked as moved}.
-     *
-     * <p>The payment must have no open or sent refunds. The other caller must not have a payment with this ID, unless that payment is
-     * marked as moved too.
-     */
-    public void moveTo(Caller caller, long resolutionId) {
-        Payment was = PaymentTables.toPayment(row);
-        Payment moved = new Payment(caller, was.paymentId(), was.providerRef(), was.captured(), was.seller());
-        PaymentsRecord before = row();
-
-        row.setReadDueAt(null);
-        row.setMarkedDisputed(false);
-        replaceRegistration(was.asMovedAwayBy(resolutionId));
-
-        LockedPayment placeholder = lock(tx, caller.value(), was.paymentId());
-        if (placeholder == null) {
-            insert(tx, moved, new FieldsFromFile(before.getIdFromFile(), before.getAmountFromFile()));
-        } else {
-            placeholder.replaceRegistration(moved);
-        }
-        LockedPayment target = lockExisting(tx, caller.value(), was.paymentId());
-
-        target.setMarkedDisputed(before.getMarkedDisputed());
-        // A read that started before the move would find the new row by its provider ID. It must not count as current.
-        target.row.setReadVersion(Math.max(before.getReadVersion(), target.row.getReadVersion()) + 1);
-        if (before.getReadDueAt() != null) {
-            PaymentReads.scheduleInBackground(target);
-        }
     }
 
     /** Returns a detached copy of the row, including the changes that this transaction has made so far. */
@@ -333,17 +116,17 @@ public final class LockedPayment implements Tx.PaymentLock {
 
     /** Like {@link #books()}, but always loads the refund with this ID individually. The ID may be null. */
     PaymentBooks books(@Nullable Long refundId) {
-        return canLoadRefundsAsSum() ? PaymentTables.booksWithMostRefundsAsSum(tx, row, refundId) : allBooks();
+        return canLoadRefundsAsSum() ? BooksReader.booksWithMostRefundsAsSum(tx, row, refundId) : allBooks();
     }
 
     /** Like {@link #books(Long)}, for a refund whose row is already loaded. */
     public PaymentBooks booksAround(PaymentBooks.Refund stored) {
-        return canLoadRefundsAsSum() ? PaymentTables.booksWithMostRefundsAsSum(tx, row, stored) : allBooks();
+        return canLoadRefundsAsSum() ? BooksReader.booksWithMostRefundsAsSum(tx, row, stored) : allBooks();
     }
 
     /** Like {@link #books()}, but loads every refund individually. */
     public CompleteBooks allBooks() {
-        return PaymentTables.readBooks(tx, row);
+        return BooksReader.readBooks(tx, row);
     }
 
     /** Whether {@link #books()} reads only a few rows, however many refunds the payment has had. */

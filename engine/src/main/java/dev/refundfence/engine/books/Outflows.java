@@ -248,8 +248,7 @@ public final class Outflows {
         Origin origin = from.with(ReportSource.UNCOLLECTED);
         String id = event.providerPaymentId();
         String reference = Outflow.unexplainedReference(id, event.eventType());
-        LockedPayment payment =
-                LockedPayment.lock(tx, new Payment.ProviderRef(origin.provider(), origin.account(), id));
+        LockedPayment payment = PaymentLocks.lock(tx, new Payment.ProviderRef(origin.provider(), origin.account(), id));
         if (payment != null && !isUncapturedRemainder(event.amount(), payment.row)) {
             recordUnexplainedOutflow(payment, origin, reference, null);
         } else if (payment == null && event.wasAuthorised()) {
@@ -313,7 +312,7 @@ public final class Outflows {
                 .toList();
         for (long id : ids) {
             LockedOutflow outflow = LockedOutflow.lock(tx, id);
-            LockedPayment locked = Objects.requireNonNull(LockedPayment.lock(tx, at));
+            LockedPayment locked = Objects.requireNonNull(PaymentLocks.lock(tx, at));
             PaymentsRecord payment = locked.row;
             boolean isUncollected = outflow.outflow().source() == ReportSource.UNCOLLECTED;
             if (isUncollected && isUncapturedRemainder(outflow.outflow().amount(), payment)) {

@@ -112,7 +112,7 @@ public final class PaymentReads {
     public static void requestOnceRegistered(Tx tx, Payment.ProviderRef at) {
         insertRequest(tx, at);
         // Look for the payment again, because a concurrent registration may have missed this request.
-        Optional.ofNullable(LockedPayment.lock(tx, at)).ifPresent(PaymentReads::requestAndStopSends);
+        Optional.ofNullable(PaymentLocks.lock(tx, at)).ifPresent(PaymentReads::requestAndStopSends);
     }
 
     /**
@@ -121,7 +121,7 @@ public final class PaymentReads {
      */
     static void requestForOtherReportedPayments(Tx tx, OutflowsRecord row, List<String> providerPaymentIds) {
         List<LockedPayment> payments =
-                LockedPayment.lock(tx, row.getProvider(), row.getProviderAccount(), providerPaymentIds);
+                PaymentLocks.lock(tx, row.getProvider(), row.getProviderAccount(), providerPaymentIds);
         payments.stream()
                 .filter(payment -> !(payment.row.getCaller().equals(row.getCaller())
                         && payment.row.getPaymentId().equals(row.getPaymentId())))
@@ -144,7 +144,7 @@ public final class PaymentReads {
                         .fetchOne()
                 != null;
         if (isRequested) {
-            requestAndStopSends(Objects.requireNonNull(LockedPayment.lock(tx, at)));
+            requestAndStopSends(Objects.requireNonNull(PaymentLocks.lock(tx, at)));
         }
         return isRequested;
     }
@@ -214,7 +214,7 @@ public final class PaymentReads {
      */
     public Optional<Claim> claim(String caller, String paymentId, ProviderContract contract) {
         return transactions.write(tx -> {
-            LockedPayment payment = LockedPayment.lockExisting(tx, caller, paymentId);
+            LockedPayment payment = PaymentLocks.lockExisting(tx, caller, paymentId);
             PaymentsRecord row = payment.row;
             Instant now = DatabaseClock.read(tx);
             if (row.getReadDueAt() == null || row.getReadDueAt().isAfter(now)) {
@@ -243,7 +243,7 @@ public final class PaymentReads {
      */
     public void finish(Claim claim, PaymentRead read, boolean isTemporaryFailure, ProviderContract contract) {
         transactions.write(tx -> {
-            LockedPayment payment = LockedPayment.lock(tx, claim.payment().providerRef());
+            LockedPayment payment = PaymentLocks.lock(tx, claim.payment().providerRef());
             if (payment == null) {
                 // The caller has corrected the payment's provider ID during the read.
                 return false;

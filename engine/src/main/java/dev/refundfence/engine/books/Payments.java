@@ -146,7 +146,7 @@ public final class Payments implements KnownPayments {
      */
     public boolean exceedsTotalAfterRecentRefund(Payment payment, long totalMinor, Duration recent) {
         return transactions.read(tx -> {
-            PaymentBooks books = PaymentTables.readBooks(
+            PaymentBooks books = BooksReader.readBooks(
                     tx,
                     tx.fetchSingle(
                             PAYMENTS, PaymentTables.isPayment(payment.caller().value(), payment.paymentId())));
@@ -165,7 +165,7 @@ public final class Payments implements KnownPayments {
             if (payment == null) {
                 return List.of();
             }
-            PaymentBooks books = PaymentTables.readBooks(tx, payment);
+            PaymentBooks books = BooksReader.readBooks(tx, payment);
             return books.outflows().reversed().stream()
                     .filter(outflow -> !books.isRepresentedByRefund(outflow))
                     .filter(outflow -> outflow.lowersBalance() || outflow.kind() != OutflowKind.UNEXPLAINED)

@@ -112,17 +112,20 @@ public final class Tx extends DefaultDSLContext {
     // compile.
 
     /** Only the package {@code refund} writes to this table. Lock the refund with {@code LockedRefund}. */
-    public void update(RefundJobs refunds) {
+    @SuppressWarnings("DoNotCallSuggester")
+    public void update(RefundJobs table) {
         throw onlyThroughTheFence();
     }
 
     /** Only the package {@code refund} writes to this table. Use {@code RefundDraft}. */
-    public void insertInto(RefundJobs refunds) {
+    @SuppressWarnings("DoNotCallSuggester")
+    public void insertInto(RefundJobs table) {
         throw onlyThroughTheFence();
     }
 
     /** Refunds are never deleted. */
-    public void deleteFrom(RefundJobs refunds) {
+    @SuppressWarnings("DoNotCallSuggester")
+    public void deleteFrom(RefundJobs table) {
         throw onlyThroughTheFence();
     }
 

@@ -9,6 +9,7 @@ import dev.refundfence.engine.books.LockedPayment;
 import dev.refundfence.engine.books.Origin;
 import dev.refundfence.engine.books.Outflows;
 import dev.refundfence.engine.books.Payment;
+import dev.refundfence.engine.books.PaymentLocks;
 import dev.refundfence.engine.books.PaymentReads;
 import dev.refundfence.engine.books.PaymentTables;
 import dev.refundfence.engine.books.Payments.StoredPayment;
@@ -70,7 +71,7 @@ public final class DisputeInbox {
 
     private Optional<StoredPayment> changePayment(Caller caller, String paymentId, Consumer<LockedPayment> change) {
         return transactions.write(tx -> Optional.ofNullable(
-                        LockedPayment.lock(tx, caller.value(), PaymentTables.storedId(tx, caller.value(), paymentId)))
+                        PaymentLocks.lock(tx, caller.value(), PaymentTables.storedId(tx, caller.value(), paymentId)))
                 .filter(payment -> !PaymentTables.toPayment(payment.row()).isMovedAway())
                 .map(payment -> {
                     change.accept(payment);
@@ -89,7 +90,7 @@ public final class DisputeInbox {
             List<String> ids = identifiesPayment
                     ? event.providerPaymentIds()
                     : DisputeReports.paymentIds(tx, provider, account, event.id());
-            LockedPayment.lock(tx, provider, account, ids);
+            PaymentLocks.lock(tx, provider, account, ids);
             // To prevent deadlocks, a transaction waits for a payment only if that is its first lock. Saving the report
             // locks the
             // report's row, so count that as the first lock even if no payment was locked above.
@@ -123,7 +124,7 @@ public final class DisputeInbox {
      */
     boolean storeFromPaymentRead(String provider, String account, Dispute shown, Duration took) {
         return transactions.write(tx -> {
-            LockedPayment.lock(tx, provider, account, shown.providerPaymentIds());
+            PaymentLocks.lock(tx, provider, account, shown.providerPaymentIds());
             boolean applied = false;
             for (String id : new TreeSet<>(shown.providerPaymentIds())) {
                 var at = new Payment.ProviderRef(provider, account, id);
@@ -143,7 +144,7 @@ public final class DisputeInbox {
         // failureIsFinal is false, because a chargeback that was reversed can be made again.
         var origin = new Origin(provider, account, ReportSource.SETTLEMENT, Origin.Grade.HINT, false);
         transactions.write(tx -> {
-            LockedPayment.lock(tx, provider, account, chargeback.providerPaymentIds());
+            PaymentLocks.lock(tx, provider, account, chargeback.providerPaymentIds());
             LockedOutflow outflow =
                     LockedOutflow.lockOrAdd(tx, origin, OutflowKind.DISPUTE, chargeback.providerRefundId());
             boolean isReversal = chargeback.status() == ReportedRefund.Status.FAILED;

@@ -11,6 +11,7 @@ import dev.refundfence.engine.books.LockedPayment;
 import dev.refundfence.engine.books.Origin;
 import dev.refundfence.engine.books.Outflows;
 import dev.refundfence.engine.books.Payment;
+import dev.refundfence.engine.books.PaymentLocks;
 import dev.refundfence.engine.books.PaymentTables;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.refund.LockedRefund;
@@ -139,7 +140,7 @@ public final class EvidenceInbox {
             List<ProviderEvent> part =
                     toConfirm.subList(from, Math.min(from + CONFIRMATIONS_PER_TRANSACTION, toConfirm.size()));
             transactions.write(tx -> {
-                LockedPayment.lock(tx, query.provider(), query.account(), List.of(query.providerPaymentId()));
+                PaymentLocks.lock(tx, query.provider(), query.account(), List.of(query.providerPaymentId()));
                 part.forEach(event -> Evidence.record(tx, new Report.ListedExternalRefund(origin, event)));
                 return true;
             });
@@ -149,7 +150,7 @@ public final class EvidenceInbox {
     /** See {@link LockedPayment#setProviderLimit}. Does nothing if the payment is not registered. */
     public void storeProviderLimit(PaymentQuery query, @Nullable Money limit) {
         transactions.write(tx -> {
-            LockedPayment.lock(tx, query.provider(), query.account(), List.of(query.providerPaymentId()))
+            PaymentLocks.lock(tx, query.provider(), query.account(), List.of(query.providerPaymentId()))
                     .forEach(payment -> payment.setProviderLimit(limit));
             return true;
         });
@@ -176,7 +177,7 @@ public final class EvidenceInbox {
     public void followUpIncompleteList(
             Origin origin, PaymentQuery query, List<ProviderEvent> listed, @Nullable PaymentHint total) {
         transactions.write(tx -> {
-            LockedPayment.lock(tx, query.provider(), query.account(), List.of(query.providerPaymentId()))
+            PaymentLocks.lock(tx, query.provider(), query.account(), List.of(query.providerPaymentId()))
                     .forEach(payment -> ListedRefunds.handleIncompleteList(payment, origin, query, listed, total));
             return true;
         });
@@ -221,7 +222,7 @@ public final class EvidenceInbox {
                 PAYMENTS.RESERVED_MINOR.gt(0L)));
         if (hasOpenRefund) {
             transactions.write(tx -> {
-                LockedPayment.lock(tx, origin.provider(), origin.account(), providerPaymentIds)
+                PaymentLocks.lock(tx, origin.provider(), origin.account(), providerPaymentIds)
                         .forEach(LockedPayment::noteCaptureChanged);
                 return true;
             });

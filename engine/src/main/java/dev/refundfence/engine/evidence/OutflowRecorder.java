@@ -2,89 +2,41 @@ package dev.refundfence.engine.evidence;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
-import dev.refundfence.core.Sha256;
-import dev.refundfence.engine.books.Cases;
-import dev.refundfence.engine.books.DisputeReports;
 import dev.refundfence.engine.books.LockedOutflow;
-import dev.refundfence.engine.books.LockedPayment;
 import dev.refundfence.engine.books.Origin;
 import dev.refundfence.engine.books.Outflows;
-import dev.refundfence.engine.books.Payment;
+import dev.refundfence.engine.books.PaymentLocks;
 import dev.refundfence.engine.books.PaymentReads;
-import dev.refundfence.engine.books.PaymentTables;
-import dev.refundfence.engine.books.rules.Backoff;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.OutflowStatus;
-import dev.refundfence.engine.books.rules.PaymentBooks;
-import dev.refundfence.engine.db.MetricEvent;
-import dev.refundfence.engine.db.PausePoint;
-import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.db.Tx;
-import dev.refundfence.engine.refund.ClaimedRefund;
-import dev.refundfence.engine.refund.Jobs;
 import dev.refundfence.engine.refund.LockedRefund;
-import dev.refundfence.engine.refund.ObservationLog;
-import dev.refundfence.engine.refund.OutcomeColumns;
 import dev.refundfence.engine.refund.Refund;
-import dev.refundfence.engine.refund.StaleFenceException;
 import dev.refundfence.engine.refund.Transitions;
 import dev.refundfence.engine.refund.UnclaimedRefund;
 import dev.refundfence.engine.refund.rules.CallResult;
 import dev.refundfence.engine.refund.rules.Decision;
 import dev.refundfence.engine.refund.rules.Observation;
 import dev.refundfence.engine.schema.tables.records.OutflowsRecord;
-import dev.refundfence.engine.types.OutcomeKind;
 import dev.refundfence.engine.types.OutflowKind;
-import dev.refundfence.engine.types.OutflowState;
-import dev.refundfence.engine.types.ProviderDirectory;
 import dev.refundfence.engine.types.ReportSource;
-import dev.refundfence.provider.Dispute;
-import dev.refundfence.provider.Json;
-import dev.refundfence.provider.PaymentHint;
-import dev.refundfence.provider.PaymentQuery;
-import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderEvent;
+import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderOutcome.Failed;
-import dev.refundfence.provider.ProviderOutcome.NotFound;
-import dev.refundfence.provider.ProviderOutcome.NotSent;
 import dev.refundfence.provider.ProviderOutcome.Succeeded;
 import dev.refundfence.provider.ProviderOutcome.Unknown;
-import dev.refundfence.provider.ProviderOutcome;
-import dev.refundfence.provider.ReportedRefund.Status;
 import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.provider.ReportedRefund.Status;
 import dev.refundfence.provider.Response;
-import dev.refundfence.provider.ReviewReason;
-import dev.refundfence.provider.SendRequest;
-import dev.refundfence.provider.SettlementLine;
-import dev.refundfence.provider.WebhookMessage;
 import dev.refundfence.refund.RefundState;
-import dev.refundfence.refund.ValidRefundRequest;
-import dev.refundfence.sql.CommitUnknownException;
-import dev.refundfence.sql.DuplicateKeyException;
-import dev.refundfence.sql.TransactionResult;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
-import java.util.function.Function;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jooq.Condition;
-import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
-import static dev.refundfence.engine.schema.Tables.PAYMENTS;
-import static dev.refundfence.engine.schema.Tables.REFUND_ATTEMPTS;
-import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
 /**
  * Records the money of refunds. Whatever a provider says about a refund's money reaches the table {@code outflows} through this class.
@@ -95,80 +47,91 @@ import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
  */
 public final class OutflowRecorder {
 
-private static final Logger LOG = LoggerFactory.getLogger(OutflowRecorder.class);
+    private static final Logger LOG = LoggerFactory.getLogger(OutflowRecorder.class);
 
-private OutflowRecorder() {}
+    private OutflowRecorder() {}
 
-/**
+    /**
      * What a report did to the money.
      *
      * @param outflow null unless the report was applied to an outflow of its own
      * @param news what to append to the log, if a report that we asked for has changed something; otherwise null
      */
-record Applied(@Nullable LockedOutflow outflow, Report.@Nullable Event news) {
-static final Applied NOTHING = new Applied(null, null);
+    record Applied(@Nullable LockedOutflow outflow, Report.@Nullable Event news) {
+        static final Applied NOTHING = new Applied(null, null);
 
-static Applied withNews(LockedOutflow outflow, Origin origin, ProviderEvent event) {
-return new Applied(outflow, new Report.Event(origin, "outflow/" + UUID.randomUUID(), event));
-}
-}
+        static Applied withNews(LockedOutflow outflow, Origin origin, ProviderEvent event) {
+            return new Applied(outflow, new Report.Event(origin, "outflow/" + UUID.randomUUID(), event));
+        }
+    }
 
-static Applied record(Tx tx, Report report, Match match) {
-LockedRefund refund = match instanceof Match.Ours ours ? ours.refund() : null;
-return switch (report) {
-case Report.CallResponse response -> recordResponse(response);
-case Report.ResponseOfLostRefund lost -> recordLostSend(tx, lost);
-case Report.Event event -> refund == null ? recordOrphan(tx, event) : recordEvent(refund, event);
-case Report.Repeat(Origin origin, _, ReportedRefund reported) -> new Applied(apply(tx, refund, reported, origin, reported.outcome()), null);
-case Report.LookupResult found -> recordLookup(tx, refund, found);
-case Report.ListedExternalRefund listed -> confirmListedRefund(tx, listed);
-};
-}
+    static Applied record(Tx tx, Report report, Match match) {
+        LockedRefund refund = match instanceof Match.Ours ours ? ours.refund() : null;
+        return switch (report) {
+            case Report.CallResponse response -> recordResponse(response);
+            case Report.ResponseOfLostRefund lost -> recordLostSend(tx, lost);
+            case Report.Event event -> refund == null ? recordOrphan(tx, event) : recordEvent(refund, event);
+            case Report.Repeat(Origin origin, var _, ReportedRefund reported) ->
+                new Applied(apply(tx, refund, reported, origin, reported.outcome()), null);
+            case Report.LookupResult found -> recordLookup(tx, refund, found);
+            case Report.ListedExternalRefund listed -> confirmListedRefund(tx, listed);
+        };
+    }
 
-/**
+    /**
      * Whether a response that arrives during its claim needs no outflow yet. Its worker's {@link #recordPayout} follows, and the amount stays
      * reserved until then, so an ordinary refund writes its outflow only once. A response that says more about the payment is recorded at
      * once, because it can make us read the payment first.
      */
-static boolean leavesToItsWorker(CallResult call) {
-Response response = call.response();
-return call.outcome() instanceof Succeeded && response != null && response.hint() == null;
-}
+    static boolean leavesToItsWorker(CallResult call) {
+        Response response = call.response();
+        return call.outcome() instanceof Succeeded && response != null && response.hint() == null;
+    }
 
-private static Applied recordResponse(Report.CallResponse report) {
-CallResult call = report.call();
-if (report.isLate() || !leavesToItsWorker(call)) {
-applyOutcome(report.refund(), call.outcome(), Objects.requireNonNull(call.response()), report.origin());
-}
-return Applied.NOTHING;
-}
+    private static Applied recordResponse(Report.CallResponse report) {
+        CallResult call = report.call();
+        if (report.isLate() || !leavesToItsWorker(call)) {
+            applyOutcome(report.refund(), call.outcome(), Objects.requireNonNull(call.response()), report.origin());
+        }
+        return Applied.NOTHING;
+    }
 
-private static Applied recordLostSend(Tx tx, Report.ResponseOfLostRefund report) {
-ProviderOutcome outcome = report.call().outcome();
-ReportedRefund reported = ReportedRefund.of(outcome, report.send().amount());
-if (reported == null) {
-return Applied.NOTHING;
-}
-var withPayment = new ReportedRefund(reported.providerRefundId(), List.of(report.send().providerPaymentId()), reported.amount(), reported.status());
-return new Applied(apply(tx, null, withPayment, report.origin(), outcome), null);
-}
+    private static Applied recordLostSend(Tx tx, Report.ResponseOfLostRefund report) {
+        ProviderOutcome outcome = report.call().outcome();
+        ReportedRefund reported = ReportedRefund.of(outcome, report.send().amount());
+        if (reported == null) {
+            return Applied.NOTHING;
+        }
+        var withPayment = new ReportedRefund(
+                reported.providerRefundId(),
+                List.of(report.send().providerPaymentId()),
+                reported.amount(),
+                reported.status());
+        return new Applied(apply(tx, null, withPayment, report.origin(), outcome), null);
+    }
 
-private static Applied recordEvent(LockedRefund refund, Report.Event report) {
-ProviderEvent event = report.event();
-ProviderOutcome outcome = event.outcomeFor().apply(refund.sendRequest());
-ReportedRefund reported = event.refund();
-if (reported == null) {
-applyOutcome(refund, outcome, event.response(), report.origin());
-return Applied.NOTHING;
-}
-return repeatsResponseOfCurrentClaim(refund, outcome) ? Applied.NOTHING : new Applied(apply(refund.tx, refund, reported, report.origin(), outcome), null);
-}
+    private static Applied recordEvent(LockedRefund refund, Report.Event report) {
+        ProviderEvent event = report.event();
+        ProviderOutcome outcome = event.outcomeFor().apply(refund.sendRequest());
+        ReportedRefund reported = event.refund();
+        if (reported == null) {
+            applyOutcome(refund, outcome, event.response(), report.origin());
+            return Applied.NOTHING;
+        }
+        return repeatsResponseOfCurrentClaim(refund, outcome)
+                ? Applied.NOTHING
+                : new Applied(apply(refund.tx, refund, reported, report.origin(), outcome), null);
+    }
 
-private static Applied recordOrphan(Tx tx, Report.Event report) {
-ProviderEvent event = report.event();
-ReportedRefund reported = event.refund() == null ? lookupTriggerIfPaidOut(tx, report.origin(), event.refundRef()) : event.refund();
-return reported == null ? Applied.NOTHING : new Applied(apply(tx, null, reported, report.origin(), reported.outcome()), null);
-}
+    private static Applied recordOrphan(Tx tx, Report.Event report) {
+        ProviderEvent event = report.event();
+        ReportedRefund reported = event.refund() == null
+                ? lookupTriggerIfPaidOut(tx, report.origin(), event.refundRef())
+                : event.refund();
+        return reported == null
+                ? Applied.NOTHING
+                : new Applied(apply(tx, null, reported, report.origin(), reported.outcome()), null);
+    }
 
     /**
      * Turns a webhook that gives only a refund's ID into a report of unknown status, so that the refund is looked up. Returns null unless
@@ -184,40 +147,46 @@ return reported == null ? Applied.NOTHING : new Applied(apply(tx, null, reported
                 : null;
     }
 
+    /** If the outflow has a newer claim, the lookup's result still counts as a proof, but not as the latest one. */
+    private static Applied recordLookup(Tx tx, @Nullable LockedRefund refund, Report.LookupResult report) {
+        OutflowLookups.Claim claim = report.claim();
+        ProviderContract contract = claim.contract();
+        ReportedRefund reported = Objects.requireNonNull(report.shown().refund());
+        LockedOutflow outflow = LockedOutflow.lock(tx, claim.outflow().id());
+        boolean newest = outflow.row().getAttempt() == claim.attempt();
+        // A stale lookup that only repeats the failure known at its claim must not reverse money that the provider has
+        // paid since.
+        if (!newest
+                && reported.status() == Status.FAILED
+                && claim.outflow().status().proven() == Status.FAILED) {
+            return Applied.NOTHING;
+        }
+        if (reported.status() == Status.FAILED && refund != null && lateSendMayStillPay(refund, contract)) {
+            if (newest) {
+                OutflowLookups.setStatusAndNextLookup(outflow, outflow.outflow().status(), null, contract);
+                outflow.save();
+            }
+            return Applied.NOTHING;
+        }
+        Origin origin = newest ? claim.origin() : claim.origin().with(Origin.Grade.PROOF);
+        Outflow before = outflow.outflow();
+        outflow.applyReport(reported, origin, refund == null ? null : refund.row());
+        if (newest) {
+            OutflowStatus status =
+                    before.status().afterFound(reported.status(), contract.isFailureFinal(), contract, outflow.now());
+            OutflowLookups.setStatusAndNextLookup(outflow, status, null, contract);
+        }
+        ProviderOutcome outcome = refund == null
+                ? reported.outcome()
+                : report.shown().outcomeFor().apply(refund.sendRequest());
+        saveOutflow(tx, refund, outflow, outcome instanceof Failed failed ? failed.code() : "failed");
 
-/** If the outflow has a newer claim, the lookup's result still counts as a proof, but not as the latest one. */
-private static Applied recordLookup(Tx tx, @Nullable LockedRefund refund, Report.LookupResult report) {
-OutflowLookups.Claim claim = report.claim();
-ProviderContract contract = claim.contract();
-ReportedRefund reported = Objects.requireNonNull(report.shown().refund());
-LockedOutflow outflow = LockedOutflow.lock(tx, claim.outflow().id());
-boolean newest = outflow.row().getAttempt() == claim.attempt();
-// A stale lookup that only repeats the failure known at its claim must not reverse money that the provider has
-// paid since.
-if (!newest && reported.status() == Status.FAILED && claim.outflow().status().proven() == Status.FAILED) {
-return Applied.NOTHING;
-}
-if (reported.status() == Status.FAILED && refund != null && lateSendMayStillPay(refund, contract)) {
-if (newest) {
-OutflowLookups.setStatusAndNextLookup(outflow, outflow.outflow().status(), null, contract);
-outflow.save();
-}
-return Applied.NOTHING;
-}
-Origin origin = newest ? claim.origin() : claim.origin().with(Origin.Grade.PROOF);
-Outflow before = outflow.outflow();
-outflow.applyReport(reported, origin, refund == null ? null : refund.row());
-if (newest) {
-OutflowStatus status = before.status().afterFound(reported.status(), contract.isFailureFinal(), contract, outflow.now());
-OutflowLookups.setStatusAndNextLookup(outflow, status, null, contract);
-}
-ProviderOutcome outcome = refund == null ? reported.outcome() : report.shown().outcomeFor().apply(refund.sendRequest());
-saveOutflow(tx, refund, outflow, outcome instanceof Failed failed ? failed.code() : "failed");
-
-boolean changed = !before.moneyFingerprint().equals(outflow.outflow().moneyFingerprint());
-// The refunds of a payment that is not registered keep just their first report.
-return changed && (refund != null || outflow.payment() != null) ? Applied.withNews(outflow, origin, report.shown()) : new Applied(outflow, null);
-}
+        boolean changed = !before.moneyFingerprint().equals(outflow.outflow().moneyFingerprint());
+        // The refunds of a payment that is not registered keep just their first report.
+        return changed && (refund != null || outflow.payment() != null)
+                ? Applied.withNews(outflow, origin, report.shown())
+                : new Applied(outflow, null);
+    }
 
     /**
      * Whether a send of this succeeded refund got no response and may still arrive, at a provider that can pay a refund after it has
@@ -232,25 +201,24 @@ return changed && (refund != null || outflow.payment() != null) ? Applied.withNe
                         .isPresent();
     }
 
-
-/**
+    /**
      * Records the listed refund as confirmed by the provider. Does nothing if it has a confirmed status or a reported failure already, if
      * it is polled (as after an operator's decision), or if it pays one of our refunds.
      */
-private static Applied confirmListedRefund(Tx tx, Report.ListedExternalRefund report) {
-ReportedRefund reported = Objects.requireNonNull(report.event().refund());
-LockedOutflow outflow = LockedOutflow.lockOrAdd(tx, report.origin(), OutflowKind.REFUND, reported.providerRefundId());
-Outflow known = outflow.outflow();
-OutflowStatus.OpenHint hint = known.status().openHint();
-boolean mayHaveFailed = hint != null && hint.reportedStatus() == Status.FAILED;
-if (known.status().proven() != null || known.watched() || known.paysRefundId() != null || mayHaveFailed) {
-return Applied.NOTHING;
-}
-outflow.applyReport(reported, report.origin(), null);
-outflow.save();
-return Applied.withNews(outflow, report.origin(), report.event());
-}
-
+    private static Applied confirmListedRefund(Tx tx, Report.ListedExternalRefund report) {
+        ReportedRefund reported = Objects.requireNonNull(report.event().refund());
+        LockedOutflow outflow =
+                LockedOutflow.lockOrAdd(tx, report.origin(), OutflowKind.REFUND, reported.providerRefundId());
+        Outflow known = outflow.outflow();
+        OutflowStatus.OpenHint hint = known.status().openHint();
+        boolean mayHaveFailed = hint != null && hint.reportedStatus() == Status.FAILED;
+        if (known.status().proven() != null || known.watched() || known.paysRefundId() != null || mayHaveFailed) {
+            return Applied.NOTHING;
+        }
+        outflow.applyReport(reported, report.origin(), null);
+        outflow.save();
+        return Applied.withNews(outflow, report.origin(), report.event());
+    }
 
     /** Thrown to roll the transaction back when the provider's refund that would complete this refund already belongs to another one. */
     public static final class OutflowOfAnotherRefundException extends RuntimeException {
@@ -348,7 +316,7 @@ return Applied.withNews(outflow, report.origin(), report.event());
     static LockedOutflow apply(
             Tx tx, @Nullable LockedRefund refund, ReportedRefund reported, Origin origin, ProviderOutcome outcome) {
         if (refund == null) {
-            LockedPayment.lock(tx, origin.provider(), origin.account(), reported.providerPaymentIds());
+            PaymentLocks.lock(tx, origin.provider(), origin.account(), reported.providerPaymentIds());
         }
         LockedOutflow outflow = LockedOutflow.lockOrAdd(tx, origin, OutflowKind.REFUND, reported.providerRefundId());
         boolean declinedAndPaid = refund != null && isReportedAsDeclinedAndPaid(refund, outflow, reported, outcome);
@@ -370,7 +338,7 @@ return Applied.withNews(outflow, report.origin(), report.event());
                 // The outflow's payment and the report's payment differ if the caller has since corrected the payment's
                 // ID.
                 Stream.concat(
-                                LockedPayment.lock(
+                                PaymentLocks.lock(
                                         tx, origin.provider(), origin.account(), reported.providerPaymentIds())
                                         .stream(),
                                 Stream.ofNullable(outflow.payment()))
@@ -413,12 +381,6 @@ return Applied.withNews(outflow, report.origin(), report.event());
             apply(refund.tx, refund, unclear, hint, outcome);
         }
     }
-
-
-
-
-
-
 
     /**
      * Whether a webhook has reported a success while the refund's worker is still waiting for the provider's response. That response will
@@ -488,7 +450,6 @@ return Applied.withNews(outflow, report.origin(), report.event());
         }
     }
 
-
     private static boolean isProvenToHaveLeft(Tx tx, Origin origin, String providerRefundId) {
         OutflowsRecord row = Outflows.findRefund(tx, origin.provider(), origin.account(), providerRefundId);
         return row != null && Outflows.toOutflow(row).status().proven() == ReportedRefund.Status.SUCCEEDED;
@@ -526,8 +487,6 @@ return Applied.withNews(outflow, report.origin(), report.event());
                     "refund_returned: job {} was returned ({}); its amount is refundable again", row.id(), code));
         }
     }
-
-
 
     /**
      * Whether both the caller's previous system and we have paid the same operation key. A settlement line about one of the two payouts

@@ -1,7 +1,9 @@
 package dev.refundfence.engine.intake;
 
+import dev.refundfence.engine.books.BooksReader;
 import dev.refundfence.engine.books.Disputes;
 import dev.refundfence.engine.books.LockedPayment;
+import dev.refundfence.engine.books.PaymentLocks;
 import dev.refundfence.engine.books.PaymentTables;
 import dev.refundfence.engine.books.Payments.StoredPayment;
 import dev.refundfence.engine.books.rules.RemainingBalance;
@@ -37,7 +39,7 @@ public record LineIntake(Transactions transactions, RefundDecisions decisions, R
      * @throws DuplicateKeyException if a refund of another payment takes the key concurrently
      */
     public IntakeResult accept(Tx tx, ValidRefundRequest request, Requester requester, long seenMinor) {
-        LockedPayment payment = LockedPayment.lock(tx, request.key().caller().value(), request.paymentId());
+        LockedPayment payment = PaymentLocks.lock(tx, request.key().caller().value(), request.paymentId());
         IntakeResult result = Objects.requireNonNullElseGet(
                 Replays.replayIfStored(tx, request),
                 () -> payment == null
@@ -70,8 +72,8 @@ public record LineIntake(Transactions transactions, RefundDecisions decisions, R
     public @Nullable Rejected previewRejection(ValidRefundRequest request, PaymentsRecord payment, long earlierMinor) {
         Balance balance = RefundDecisions.balance(
                 payment,
-                () -> transactions.read(tx ->
-                        RefundDecisions.provisionalDeductions(tx, payment, PaymentTables.readBooks(tx, payment))));
+                () -> transactions.read(
+                        tx -> RefundDecisions.provisionalDeductions(tx, payment, BooksReader.readBooks(tx, payment))));
         RejectionCode balanceError =
                 AcceptanceRules.balanceRejection(earlierMinor + request.amount().minor(), balance);
         boolean fits = balanceError == null
@@ -89,7 +91,7 @@ public record LineIntake(Transactions transactions, RefundDecisions decisions, R
     public long remainingBalanceMinor(PaymentsRecord payment) {
         return Disputes.isDisputed(payment)
                 ? transactions.read(
-                        tx -> RefundDecisions.remainingBalanceMinor(tx, payment, PaymentTables.readBooks(tx, payment)))
+                        tx -> RefundDecisions.remainingBalanceMinor(tx, payment, BooksReader.readBooks(tx, payment)))
                 : StoredPayment.of(payment).refundableMinor();
     }
 

@@ -8,6 +8,8 @@ import dev.refundfence.engine.books.KnownPayments;
 import dev.refundfence.engine.books.LockedPayment;
 import dev.refundfence.engine.books.Payment;
 import dev.refundfence.engine.books.PaymentChange;
+import dev.refundfence.engine.books.PaymentLocks;
+import dev.refundfence.engine.books.PaymentRegistry;
 import dev.refundfence.engine.books.PaymentTables;
 import dev.refundfence.engine.books.Payments;
 import dev.refundfence.engine.books.Payments.StoredPayment;
@@ -59,7 +61,7 @@ public final class PaymentIntake {
         return RegistrationResult.catchingRejection(() -> {
             try {
                 return transactions.write(
-                        tx -> new RegistrationResult.Registered(LockedPayment.insert(tx, payment, fromFile)));
+                        tx -> new RegistrationResult.Registered(PaymentRegistry.insert(tx, payment, fromFile)));
             } catch (DuplicateKeyException duplicate) {
                 Optional<StoredPayment> stored = payments.find(payment.providerRef());
                 requireNoConflict(
@@ -116,7 +118,7 @@ public final class PaymentIntake {
         try {
             return writeRejectingHistoryConflicts(tx -> {
                 LockedPayment locked =
-                        LockedPayment.lockExisting(tx, stored.caller().value(), stored.paymentId());
+                        PaymentLocks.lockExisting(tx, stored.caller().value(), stored.paymentId());
                 addSecondIdIfNew(locked, payment);
                 correctFieldsFromFile(locked, payment);
                 return new RegistrationResult.AlreadyRegistered(update(locked, payment, history));
@@ -192,7 +194,7 @@ public final class PaymentIntake {
     }
 
     private static StoredPayment insert(Tx tx, Payment payment, @Nullable DeclaredHistory history) {
-        StoredPayment stored = LockedPayment.insert(tx, payment, FieldsFromFile.NONE);
+        StoredPayment stored = PaymentRegistry.insert(tx, payment, FieldsFromFile.NONE);
         return history == null ? stored : update(lock(tx, payment), payment, history);
     }
 
@@ -200,7 +202,7 @@ public final class PaymentIntake {
         requireSameExceptAmount(PaymentTables.toPayment(locked.row()), payment);
         boolean changed = payment.captured().minor() > locked.row().getCapturedMinor();
         if (changed) {
-            locked.replaceRegistration(payment);
+            PaymentRegistry.replace(locked, payment);
         }
         changed |= history != null && EarlierRefundImporter.importDeclared(locked, history);
         if (changed) {
@@ -305,7 +307,7 @@ public final class PaymentIntake {
             requireCorrectionLosesNoRecord(locked.allBooks(), previous, corrected);
             requireNoOpenRefundByProviderId(locked);
         }
-        locked.replaceRegistration(corrected);
+        PaymentRegistry.replace(locked, corrected);
         long missing = locked.row().getExcessMinor() - locked.allBooks().reservedUnsentMinor();
         if (onlyAmountChanges
                 && missing > 0
@@ -408,7 +410,7 @@ public final class PaymentIntake {
 
     private static LockedPayment lock(Tx tx, Payment payment) {
         String caller = payment.caller().value();
-        LockedPayment locked = LockedPayment.lock(tx, caller, PaymentTables.storedId(tx, caller, payment.paymentId()));
+        LockedPayment locked = PaymentLocks.lock(tx, caller, PaymentTables.storedId(tx, caller, payment.paymentId()));
         if (locked == null) {
             throw new RejectedException(
                     RejectionCode.PAYMENT_UNKNOWN,

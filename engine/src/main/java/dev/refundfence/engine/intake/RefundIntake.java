@@ -2,6 +2,7 @@ package dev.refundfence.engine.intake;
 
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.books.LockedPayment;
+import dev.refundfence.engine.books.PaymentLocks;
 import dev.refundfence.engine.books.PaymentTables;
 import dev.refundfence.engine.books.Payments.StoredPayment;
 import dev.refundfence.engine.books.rules.DuplicateRule;
@@ -198,7 +199,7 @@ public final class RefundIntake {
 
     /** Null if the request's payment is not registered. */
     private static @Nullable LockedPayment lockPayment(Tx tx, ValidRefundRequest request) {
-        return LockedPayment.lock(tx, request.key().caller().value(), request.paymentId());
+        return PaymentLocks.lock(tx, request.key().caller().value(), request.paymentId());
     }
 
     private IntakeResult storeOrReplay(ValidRefundRequest request, RequestSource source) {

@@ -4,6 +4,7 @@ import static dev.refundfence.engine.schema.Tables.CASES;
 
 import dev.refundfence.engine.books.Cases;
 import dev.refundfence.engine.books.LockedPayment;
+import dev.refundfence.engine.books.PaymentLocks;
 import dev.refundfence.engine.books.rules.CompleteBooks;
 import dev.refundfence.engine.books.rules.PaymentBooks.Refund;
 import dev.refundfence.engine.db.Transactions;
@@ -52,7 +53,7 @@ record ConvertedPayments(Transactions transactions, Consumer<String> progress) {
     }
 
     private static int convert(Tx tx, String caller, String paymentId) {
-        LockedPayment payment = LockedPayment.lockExisting(tx, caller, paymentId);
+        LockedPayment payment = PaymentLocks.lockExisting(tx, caller, paymentId);
         List<CasesRecord> oldCases = Cases.findAll(tx, payment.row());
         tx.fetch("""
                 SELECT c.job_id, c.review_reason, c.cancelled_by FROM refund_jobs j JOIN conversion_refunds c ON c.job_id = j.id

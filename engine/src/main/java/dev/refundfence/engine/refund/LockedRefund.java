@@ -10,6 +10,7 @@ import dev.refundfence.core.RefundKey;
 import dev.refundfence.core.Truncate;
 import dev.refundfence.engine.books.LockedPayment;
 import dev.refundfence.engine.books.Outflows;
+import dev.refundfence.engine.books.PaymentLocks;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.db.DatabaseClock;
@@ -111,7 +112,7 @@ public final class LockedRefund {
             return null;
         }
         LockedPayment payment =
-                LockedPayment.lockExisting(tx, found.get(REFUND_JOBS.CALLER), found.get(REFUND_JOBS.PAYMENT_ID));
+                PaymentLocks.lockExisting(tx, found.get(REFUND_JOBS.CALLER), found.get(REFUND_JOBS.PAYMENT_ID));
         RefundJobsRecord row = lockRow.apply(found.get(REFUND_JOBS.ID));
         PausePoint.ROW_LOCKED.reach();
         return new LockedRefund(payment, row);

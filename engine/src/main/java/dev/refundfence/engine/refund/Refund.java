@@ -8,7 +8,7 @@ import dev.refundfence.core.ProviderKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.core.Takeover;
 import dev.refundfence.engine.books.OwnRefund;
-import dev.refundfence.engine.books.PaymentTables;
+import dev.refundfence.engine.books.RefundColumns;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.OperatorActions;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
@@ -247,20 +247,20 @@ public final class Refund implements OwnRefund {
     }
 
     public Requester requester() {
-        return PaymentTables.requester(row);
+        return RefundColumns.requester(row);
     }
 
     /** Whether the refund was requested for the payment's whole remaining balance. */
     public boolean asksForAll() {
-        return PaymentTables.asksForAll(row);
+        return RefundColumns.asksForAll(row);
     }
 
-    /** See {@link PaymentTables#paidAmountReportedToCaller}. */
+    /** See {@link RefundColumns#paidAmountReportedToCaller}. */
     public @Nullable Money moved() {
-        return PaymentTables.paidAmountReportedToCaller(row);
+        return RefundColumns.paidAmountReportedToCaller(row);
     }
 
-    /** See {@link ReportedFailureCode}. Null if the refund has none. */
+    /** See {@code ReportedFailureCode}. Null if the refund has none. */
     public @Nullable String reportedFailureCode() {
         return state() == RefundState.CANCELLED && row.getTakenOver() ? Takeover.CODE : failureCode();
     }

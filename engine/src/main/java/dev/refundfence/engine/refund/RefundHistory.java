@@ -1,7 +1,7 @@
 package dev.refundfence.engine.refund;
 
 import dev.refundfence.core.NextAction;
-import dev.refundfence.engine.books.PaymentTables;
+import dev.refundfence.engine.books.RefundColumns;
 import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.db.Tx;
 import dev.refundfence.engine.refund.rules.EvidenceFold;
@@ -182,7 +182,7 @@ public final class RefundHistory {
      * the payment's other refunds.
      */
     PaymentBooks.Refund asBooksEntry(RefundJobsRecord job) {
-        return PaymentTables.toRefund(job, job.getFirstSentAt() != null && !hasUndeclinedSend(), null);
+        return RefundColumns.toRefund(job, job.getFirstSentAt() != null && !hasUndeclinedSend(), null);
     }
 
     public boolean wasInReview() {

@@ -7,8 +7,8 @@ import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.core.Truncate;
 import dev.refundfence.engine.books.LockedPayment;
 import dev.refundfence.engine.books.PaymentChange;
-import dev.refundfence.engine.books.PaymentTables;
 import dev.refundfence.engine.books.Payments.StoredPayment;
+import dev.refundfence.engine.books.RefundColumns;
 import dev.refundfence.engine.db.MetricEvent;
 import dev.refundfence.engine.db.RecentCommits;
 import dev.refundfence.engine.db.Tx;
@@ -80,7 +80,7 @@ public final class Transitions {
         if (!transition.to().isClosed()) {
             payment.reserve(row.getAmountMinor());
             // For the payment's other requesters, this refund counts as external money.
-            if (!(PaymentTables.requester(row) instanceof Requester.Shop) || !payment.canLoadRefundsAsSum()) {
+            if (!(RefundColumns.requester(row) instanceof Requester.Shop) || !payment.canLoadRefundsAsSum()) {
                 payment.markForRecount();
             }
         }
@@ -142,7 +142,7 @@ public final class Transitions {
      * was not paid is in the inbox, whoever requested the refund.
      */
     private static @Nullable WaitsFor followUp(RefundJobsRecord row, RefundTransitions.Row transition) {
-        Requester requester = PaymentTables.requester(row);
+        Requester requester = RefundColumns.requester(row);
         boolean wasOpen = transition.from() != null && !transition.from().isClosed();
         return switch (transition.to()) {
             case RETURNED -> WaitsFor.Simple.RETURNED;

@@ -1,8 +1,10 @@
 /**
- * Every change of a refund's state. Start reading with {@code FenceStatements}, and see docs/explanation/fencing.md.
+ * Owns every write to {@code refund_jobs}. Start reading with {@code FenceStatements} and {@code Schedule}, and see
+ * docs/explanation/fencing.md.
  *
- * <p>A worker handles a refund in three steps, each in its own transaction. {@code Claims} grants it a claim. {@code FencedCalls} checks
- * and records its provider call (<em>begin-call</em>). {@code FencedWrites} writes the decision and ends the claim.
+ * <p>Other packages read the immutable {@code Refund}, and state what they want: {@code RefundDraft} stores a new refund,
+ * {@code WokenRefund} grants a claim, {@code ClaimedRefund} writes under a fence, and {@code UnclaimedRefund} changes a refund that no
+ * worker has claimed.
  *
  * <p>This package and its subpackages use these terms:
  *

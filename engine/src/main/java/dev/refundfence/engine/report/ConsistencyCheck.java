@@ -5,6 +5,7 @@ import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
 import static dev.refundfence.engine.schema.Tables.PAYMENTS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
+import dev.refundfence.engine.books.BooksReader;
 import dev.refundfence.engine.books.Cases;
 import dev.refundfence.engine.books.PaymentTables;
 import dev.refundfence.engine.books.rules.CompleteBooks;
@@ -76,7 +77,7 @@ public record ConsistencyCheck(Transactions transactions) {
                     .limit(PAYMENTS_PER_PAGE)
                     .fetch();
             page.intoGroups(PAYMENTS.CALLER).forEach((caller, payments) -> {
-                Map<String, CompleteBooks> books = PaymentTables.readBooks(tx, caller, payments);
+                Map<String, CompleteBooks> books = BooksReader.readBooks(tx, caller, payments);
                 Map<String, List<CasesRecord>> cases = tx.fetch(
                                 CASES, CASES.CALLER.eq(caller), CASES.PAYMENT_ID.in(books.keySet()))
                         .intoGroups(CASES.PAYMENT_ID, row -> row);

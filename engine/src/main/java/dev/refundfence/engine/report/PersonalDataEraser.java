@@ -13,7 +13,7 @@ import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 import static dev.refundfence.engine.schema.Tables.REVIEW_RESOLUTIONS;
 import static dev.refundfence.engine.schema.Tables.SETTLEMENT_EXPLANATIONS;
 
-import dev.refundfence.engine.books.LockedPayment;
+import dev.refundfence.engine.books.PaymentLocks;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.OperatorActions;
 import dev.refundfence.engine.db.OperatorActions.Action;
@@ -201,7 +201,7 @@ public final class PersonalDataEraser {
     public ErasureResult erase(String caller, String paymentId, String operator, String reason) {
         return transactions.run(tx -> {
             // The lock keeps anyone from adding a refund or an operator's decision to the payment until the commit.
-            ErasureResult result = LockedPayment.lock(tx, caller, paymentId) == null
+            ErasureResult result = PaymentLocks.lock(tx, caller, paymentId) == null
                     ? eraseUnregistered(tx, caller, paymentId)
                     : eraseRegistered(tx, caller, paymentId);
             if (!(result instanceof ErasureResult.Erased)) {

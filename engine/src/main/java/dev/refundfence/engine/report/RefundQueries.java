@@ -12,6 +12,7 @@ import dev.refundfence.core.Caller;
 import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
+import dev.refundfence.engine.books.BooksReader;
 import dev.refundfence.engine.books.PaymentTables;
 import dev.refundfence.engine.books.Payments.StoredPayment;
 import dev.refundfence.engine.books.rules.PaymentBooks;
@@ -182,7 +183,7 @@ public record RefundQueries(Transactions transactions) {
             if (payment == null) {
                 return List.of();
             }
-            List<Long> ids = OtherRefundTotals.paidOrUnfinishedRefunds(PaymentTables.readBooks(tx, payment)).stream()
+            List<Long> ids = OtherRefundTotals.paidOrUnfinishedRefunds(BooksReader.readBooks(tx, payment)).stream()
                     .map(PaymentBooks.Refund::id)
                     .toList();
             return selectRefund(tx)

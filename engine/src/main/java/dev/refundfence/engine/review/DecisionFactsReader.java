@@ -6,10 +6,12 @@ import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 import dev.refundfence.core.Caller;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.RefundKey;
+import dev.refundfence.engine.books.BooksReader;
 import dev.refundfence.engine.books.DisputeReports;
 import dev.refundfence.engine.books.Disputes;
 import dev.refundfence.engine.books.LockedPayment;
 import dev.refundfence.engine.books.Outflows;
+import dev.refundfence.engine.books.PaymentLocks;
 import dev.refundfence.engine.books.PaymentTables;
 import dev.refundfence.engine.books.rules.CompleteBooks;
 import dev.refundfence.engine.books.rules.Outflow;
@@ -86,7 +88,7 @@ final class DecisionFactsReader {
         }
         Map<String, PaymentsRecord> payments = new HashMap<>();
         found.values().forEach(rows -> payments.put(rows.payment().getPaymentId(), rows.payment()));
-        Map<String, CompleteBooks> books = PaymentTables.readBooks(tx, caller.value(), List.copyOf(payments.values()));
+        Map<String, CompleteBooks> books = BooksReader.readBooks(tx, caller.value(), List.copyOf(payments.values()));
         var related = new RelatedRows(tx, List.copyOf(found.values()));
         Map<Subject, DecisionFacts> facts = new HashMap<>();
         found.forEach((subject, rows) -> {
@@ -199,7 +201,7 @@ final class DecisionFactsReader {
         if (to == null) {
             return null;
         }
-        LockedPayment sameId = LockedPayment.lock(tx, to.value(), payment.getPaymentId());
+        LockedPayment sameId = PaymentLocks.lock(tx, to.value(), payment.getPaymentId());
         return new MoveRules.Facts(
                 VisibleCallers.isVisible(to.value()),
                 sameId != null && !PaymentTables.toPayment(sameId.row()).isMovedAway());

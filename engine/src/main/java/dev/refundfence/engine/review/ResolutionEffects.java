@@ -11,6 +11,7 @@ import dev.refundfence.engine.books.LockedPayment;
 import dev.refundfence.engine.books.Origin;
 import dev.refundfence.engine.books.Outflows;
 import dev.refundfence.engine.books.PaymentReads;
+import dev.refundfence.engine.books.PaymentRegistry;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.OutflowStatus;
 import dev.refundfence.engine.db.DatabaseClock;
@@ -85,7 +86,7 @@ record ResolutionEffects(
     /** The audit log has the proposal and its approval under the old caller, so the new caller's payment gets an entry too. */
     private void movePayment(String operator) {
         ReviewResolutionsRecord row = proposed.row();
-        payment().moveTo(new Caller(row.getToCaller()), row.getId());
+        PaymentRegistry.moveTo(payment(), new Caller(row.getToCaller()), row.getId());
         var moved = new OperatorActions.ActionTarget(
                 row.getToCaller(),
                 null,

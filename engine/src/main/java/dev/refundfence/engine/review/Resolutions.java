@@ -4,8 +4,10 @@ import static dev.refundfence.engine.schema.Tables.REVIEW_RESOLUTIONS;
 
 import dev.refundfence.core.Caller;
 import dev.refundfence.core.Sha256;
+import dev.refundfence.engine.books.BooksReader;
 import dev.refundfence.engine.books.LockedPayment;
 import dev.refundfence.engine.books.PaymentChange;
+import dev.refundfence.engine.books.PaymentLocks;
 import dev.refundfence.engine.books.PaymentTables;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.OperatorActions.Kind;
@@ -39,8 +41,8 @@ import dev.refundfence.engine.schema.tables.records.ReviewResolutionsRecord;
 import dev.refundfence.engine.types.ProposalStatus;
 import dev.refundfence.engine.types.ProviderDirectory;
 import dev.refundfence.engine.types.Resolution;
+import dev.refundfence.engine.worker.PaymentReader;
 import dev.refundfence.provider.PaymentQuery;
-import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.DuplicateKeyException;
@@ -73,7 +75,7 @@ public final class Resolutions {
 
     private final Transactions transactions;
     private final ProviderDirectory providers;
-    private final Function<PaymentQuery, PaymentRead> paymentReader;
+    private final PaymentReader paymentReader;
     private final OperatorPermissions permissions;
     private final DailyLimits limits;
 
@@ -83,7 +85,7 @@ public final class Resolutions {
     public Resolutions(
             Transactions transactions,
             ProviderDirectory providers,
-            Function<PaymentQuery, PaymentRead> paymentReader,
+            PaymentReader paymentReader,
             OperatorPermissions permissions,
             DailyLimits limits) {
         this.limits = limits;
@@ -165,7 +167,7 @@ public final class Resolutions {
                             .alone()
                             .allowances(tx, List.of(row))
                             .apply(row)
-                            .leftMinor(PaymentTables.readBooks(tx, row), null);
+                            .leftMinor(BooksReader.readBooks(tx, row), null);
         });
     }
 
@@ -461,7 +463,8 @@ public final class Resolutions {
             return switch (step) {
                 case ResolutionResult result -> result;
                 case ReadFirst(PaymentQuery query, Instant at) ->
-                    runDecision(new PaymentReadRules.CompletedRead(paymentReader.apply(query), at), decision);
+                    runDecision(
+                            new PaymentReadRules.CompletedRead(paymentReader.readBeforePaying(query), at), decision);
             };
         } catch (DuplicateKeyException taken) {
             // The operator gave a provider id that belongs to another refund. That is a rejection, not an error.
@@ -496,7 +499,7 @@ public final class Resolutions {
 
     private static @Nullable LockedSubject lock(Tx tx, Subject subject, PaymentReadRules.@Nullable CompletedRead read) {
         if (subject instanceof Subject.OfPayment(Caller caller, String paymentId)) {
-            LockedPayment payment = LockedPayment.lock(tx, caller.value(), paymentId);
+            LockedPayment payment = PaymentLocks.lock(tx, caller.value(), paymentId);
             return payment == null ? null : LockedSubject.load(null, new SubjectRows(tx, payment.row(), null), read);
         }
         LockedRefund refund = LockedRefund.lock(tx, ((Subject.OfRefund) subject).key());

@@ -3,6 +3,7 @@ package dev.refundfence.engine.review;
 import static dev.refundfence.engine.schema.Tables.REVIEW_RESOLUTIONS;
 
 import dev.refundfence.engine.books.LockedPayment;
+import dev.refundfence.engine.books.PaymentLocks;
 import dev.refundfence.engine.db.Tx;
 import dev.refundfence.engine.refund.Refund;
 import dev.refundfence.engine.refund.RefundHistory;
@@ -25,7 +26,7 @@ record SubjectRows(Tx tx, PaymentsRecord payment, @Nullable RefundHistory job) {
 
     /** Do not call this on rows that were read for display, which must take no lock. */
     LockedPayment lockPayment() {
-        return LockedPayment.lockExisting(tx, payment.getCaller(), payment.getPaymentId());
+        return PaymentLocks.lockExisting(tx, payment.getCaller(), payment.getPaymentId());
     }
 
     Condition resolutionsAboutSubject() {

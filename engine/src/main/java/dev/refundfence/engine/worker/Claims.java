@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Grants claims. A claim is one worker's exclusive right to make one provider call for a refund and to write the result.
- * {@link #findRejection} lists the checks. {@link Schedule} explains when a rejected refund is tried again.
+ * {@link #findRejection} lists the checks. {@code Schedule} explains when a rejected refund is tried again.
  *
  * <p>After a {@link CommitUnknownException}, repeat the claim with the same claim ID. Thread-safe.
  */

@@ -1,4 +1,10 @@
-/** Calls providers, always outside a transaction, and passes their responses to the packages {@code fence} and {@code inbox}. */
+/**
+ * What a worker does, and every call to a provider about a refund.
+ *
+ * <p>A worker handles a refund in three transactions. {@code Claims} grants it a claim. {@code FencedCalls} checks and records its provider
+ * call (<em>begin-call</em>), which {@code ProviderCall} then makes. {@code FencedWrites} writes the decision and ends the claim.
+ * {@link dev.refundfence.engine.refund} defines the terms.
+ */
 @NullMarked
 package dev.refundfence.engine.worker;
 

@@ -22,6 +22,7 @@ import dev.refundfence.engine.Reports;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.batch.BatchLine.ExportFacts;
 import dev.refundfence.engine.batch.BatchReports.Total;
+import dev.refundfence.engine.books.BooksReader;
 import dev.refundfence.engine.books.PaymentTables;
 import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.scenarios.DashboardProvider;
@@ -232,7 +233,7 @@ class LineWarningsTest {
 
     private PaymentBooks books(String paymentId) {
         return shop.store.transactions.read(
-                sql -> PaymentTables.readBooks(sql, PaymentTables.find(sql, "shop", paymentId)));
+                sql -> BooksReader.readBooks(sql, PaymentTables.find(sql, "shop", paymentId)));
     }
 
     private void refundInDashboard(String payment, String id, long minor) {

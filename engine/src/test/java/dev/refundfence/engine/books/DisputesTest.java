@@ -78,7 +78,7 @@ class DisputesTest {
         Stream.of(steps.split(" ")).forEach(step -> applyStep(id, step));
 
         PaymentBooks books = store.transactions.read(sql ->
-                LockedPayment.lockExisting(sql, StoreFixture.SHOP.value(), id).books());
+                PaymentLocks.lockExisting(sql, StoreFixture.SHOP.value(), id).books());
         assertThat(books.readState()).isEqualTo(read);
     }
 

@@ -107,6 +107,6 @@ class PaymentLockTest {
 
     private static void lockPaymentOf(Tx sql, long job) {
         RefundJobsRecord row = store.rows.job(job);
-        LockedPayment.lockExisting(sql, row.getCaller(), row.getPaymentId());
+        PaymentLocks.lockExisting(sql, row.getCaller(), row.getPaymentId());
     }
 }

@@ -12,6 +12,7 @@ import dev.refundfence.engine.DirectIntake;
 import dev.refundfence.engine.Engine;
 import dev.refundfence.engine.Reports;
 import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.books.BooksReader;
 import dev.refundfence.engine.books.Payment;
 import dev.refundfence.engine.books.PaymentTables;
 import dev.refundfence.engine.books.rules.Outflow;
@@ -186,7 +187,7 @@ final class OutflowScene {
         facts.add("reserved " + row.getReservedMinor());
         facts.add("refunded " + row.getRefundedMinor());
         facts.add("outside " + row.getExternalMinor());
-        PaymentBooks books = PaymentTables.readBooks(sql, row);
+        PaymentBooks books = BooksReader.readBooks(sql, row);
         books.cases().forEach(one -> facts.add("case " + one.reason().word()));
         for (Outflow outflow : books.outflows()) {
             String name = outflow.reference().replaceAll("-.*", " ");

@@ -12,6 +12,7 @@ import dev.refundfence.engine.ResultCode;
 import dev.refundfence.engine.Rows;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.books.LockedPayment;
+import dev.refundfence.engine.books.PaymentLocks;
 import dev.refundfence.engine.db.Databases;
 import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl;
 import dev.refundfence.engine.refund.rules.Decision;
@@ -217,7 +218,7 @@ class HoldsTest {
             var session = Engine.transactions(one, Policy.DEFAULT);
             long before = new Rows(session).rowsRead();
             session.read(sql -> {
-                LockedPayment payment = LockedPayment.lockExisting(sql, StoreFixture.SHOP.value(), paymentId);
+                LockedPayment payment = PaymentLocks.lockExisting(sql, StoreFixture.SHOP.value(), paymentId);
                 payment.setMarkedDisputed(true);
                 payment.markForRecount();
 

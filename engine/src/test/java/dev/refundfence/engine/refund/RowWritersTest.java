@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Test;
 class RowWritersTest {
 
     private static final Path HOME = Folders.home();
-    private static final Pattern STATEMENT =
-            Pattern.compile("(update|insertInto|mergeInto|deleteFrom|delete|truncate)\\s*\\(\\s*REFUND_JOBS\\b"
+    private static final Pattern STATEMENT = Pattern.compile(
+            "(update|insertInto|mergeInto|deleteFrom|delete|truncate)\\s*\\(\\s*(Tables\\.)?REFUND_JOBS\\b|Jobs\\.update\\("
                     + "|(?i:\\b(update|insert\\s+into|replace\\s+into|delete\\s+from)\\s+refund_jobs\\b)");
 
     private static final Pattern METHOD = Pattern.compile(
@@ -38,16 +38,16 @@ class RowWritersTest {
                         "FenceStatements.updateDuringClaim",
                         "FenceStatements.endClaim",
                         // Changes the state, but never while a worker has claimed the refund.
-                        "UnclaimedRefund.updateUnlessClaimed",
+                        "LockedRefund.updateUnlessClaimed",
                         // These change neither the state nor the claim.
-                        "LockedRefund.updateSchedule",
-                        "RefundSchedule.saveWakeUpIfChanged",
-                        "RefundSchedule.admit",
-                        "LockedPayment.lowerSeenAmounts",
-                        "LockedPayment.subtractFromSeenAmount",
-                        "Jobs.markHandled",
-                        // Only migrate runs this, while no instance can start.
-                        "ConvertedPayments.convert");
+                        "WokenRefund.saveWakeUpIfChanged",
+                        "Lanes.admit",
+                        "SeenAmounts.lowerTo",
+                        "SeenAmounts.subtract",
+                        "SeenAmounts.set",
+                        "UnclaimedRefund.markHandled",
+                        // All of the updates above start here.
+                        "Jobs.update");
     }
 
     /** Returns the class and method of each match in the main code of all modules. */

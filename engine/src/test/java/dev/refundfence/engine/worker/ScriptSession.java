@@ -2,6 +2,7 @@ package dev.refundfence.engine.worker;
 
 import dev.refundfence.engine.Engine;
 import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.evidence.CallResults;
 import dev.refundfence.engine.evidence.EvidenceInbox;
 import dev.refundfence.engine.intake.Cancellations;
 import dev.refundfence.engine.review.Resolutions;
@@ -17,6 +18,7 @@ final class ScriptSession {
     final ProviderContract contract;
     final Claims claims;
     final FencedCalls calls;
+    final CallResults callResults;
     final FencedWrites writes;
     final EvidenceInbox events;
     final Resolutions resolutions;
@@ -30,6 +32,7 @@ final class ScriptSession {
                 .build();
         claims = engine.claims;
         calls = engine.fencedCalls;
+        callResults = engine.callResults;
         writes = engine.fencedWrites;
         events = engine.evidenceInbox;
         resolutions = engine.resolutions;

@@ -75,7 +75,7 @@ record ScriptedOperation(ScriptSession session, ScriptedRefund refund, StoreFixt
     }
 
     private String storeResult(Operation.Holder holder, CallOutcome result) {
-        return session.calls
+        return session.callResults
                 .store(new CallResult(
                         refund.key,
                         fence(holder),

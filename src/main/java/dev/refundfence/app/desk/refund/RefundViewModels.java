@@ -1,5 +1,4 @@
 package dev.refundfence.app.desk.refund;
-import dev.refundfence.engine.refund.Refund;
 
 import dev.refundfence.app.desk.page.CurrentUser;
 import dev.refundfence.app.desk.page.DeskProblem;

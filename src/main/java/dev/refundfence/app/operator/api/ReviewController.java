@@ -1,5 +1,4 @@
 package dev.refundfence.app.operator.api;
-import dev.refundfence.engine.refund.Refund;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.refundfence.app.operator.CallerScoped;

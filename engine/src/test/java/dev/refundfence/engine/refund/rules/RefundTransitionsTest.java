@@ -19,10 +19,19 @@ class RefundTransitionsTest {
         return RefundTransitions.rows();
     }
 
-    @ParameterizedTest
-    @MethodSource("rows")
-    void state_change_listed_in_transition_table_is_allowed(Row row) {
-        assertThat(RefundTransitions.require(row.from(), row.cause())).isEqualTo(row);
+    /** These changes are the only ones that need a fence, so no other cause may end a claim. */
+    @Test
+    void only_a_worker_changes_a_running_refund() {
+        assertThat(rows())
+                .filteredOn(row -> row.from() == RefundState.RUNNING)
+                .extracting(row -> row.cause().word() + " > " + row.to().word())
+                .containsExactlyInAnyOrder(
+                        "taken_over > running",
+                        "completed > succeeded",
+                        "rescheduled > ready",
+                        "failed > failed",
+                        "dispute_lost > paid_another_way",
+                        "review > manual_review");
     }
 
     @ParameterizedTest
@@ -44,10 +53,11 @@ class RefundTransitionsTest {
     }
 
     @Test
-    void transition_table_is_immutable() {
-        Row row = new Row(RefundState.FAILED, TransitionCause.CLAIMED, RefundState.RUNNING, null);
-
-        assertThatThrownBy(() -> RefundTransitions.rows().add(row)).isInstanceOf(UnsupportedOperationException.class);
+    void only_a_ready_refund_is_claimed() {
+        assertThat(rows())
+                .filteredOn(row -> row.to() == RefundState.RUNNING && row.from() != RefundState.RUNNING)
+                .extracting(Row::from)
+                .containsExactly(RefundState.READY);
     }
 
     @Test
