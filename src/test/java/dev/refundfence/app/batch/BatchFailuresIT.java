@@ -7,8 +7,8 @@ import static dev.refundfence.app.batch.ShopBatch.upload;
 import static dev.refundfence.app.support.Purchase.SHOP;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.app.intake.IntakeClient.Response;
 import dev.refundfence.app.support.EndToEndTest;
+import dev.refundfence.app.support.Http.Response;
 import dev.refundfence.app.support.PaymentRows;
 import dev.refundfence.app.support.Purchase;
 import dev.refundfence.app.support.SharedStack;
@@ -108,7 +108,7 @@ class BatchFailuresIT {
         firstTen.forEach(purchase -> purchase.await("its send", () -> wasReceived(purchase)));
         firstTen.forEach(purchase -> purchase.awaitPause("line"));
 
-        firstTen.forEach(BatchFailuresIT::deliverNewestEvent);
+        firstTen.forEach(Purchase::deliverLastEvent);
 
         assertThat(batch.await(now -> now.text("state").equals("paused")).text("pause"))
                 .isEqualTo("many_failures");
@@ -160,11 +160,7 @@ class BatchFailuresIT {
     }
 
     private static void register(Purchase purchase, long capturedMinor) {
-        String body = """
-                {"provider":"%s","provider_payment_id":"%s","captured_minor":%d,"currency":"EUR"}""";
-        assertThat(SHOP.put(
-                                "/v1/payments/" + purchase.id(),
-                                body.formatted(purchase.provider(), purchase.id(), capturedMinor))
+        assertThat(SHOP.register(purchase.id(), purchase.provider(), purchase.id(), capturedMinor, "EUR")
                         .status())
                 .isEqualTo(201);
     }
@@ -175,7 +171,7 @@ class BatchFailuresIT {
         batch.await(now -> {
             purchases.stream()
                     .filter(purchase -> purchase.provider().equals("adyen") && wasReceived(purchase))
-                    .forEach(BatchFailuresIT::deliverNewestEvent);
+                    .forEach(Purchase::deliverLastEvent);
             return hasEnded(now) || now.text("state").equals("paused") || isOnlyPeopleLeft(now);
         });
     }
@@ -193,17 +189,8 @@ class BatchFailuresIT {
         for (Purchase purchase : purchases) {
             purchase.await("its payout", () -> purchase.paid() > 0);
             if (purchase.provider().equals("adyen")) {
-                deliverNewestEvent(purchase);
+                purchase.deliverLastEvent();
             }
-        }
-    }
-
-    private static void deliverNewestEvent(Purchase purchase) {
-        try {
-            purchase.deliver(purchase.lastEvent());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException(e);
         }
     }
 }

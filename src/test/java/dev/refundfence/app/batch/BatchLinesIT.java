@@ -6,12 +6,13 @@ import static dev.refundfence.app.batch.ShopBatch.upload;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.desk.DeskClient;
-import dev.refundfence.app.intake.IntakeClient.Response;
 import dev.refundfence.app.support.EndToEndTest;
+import dev.refundfence.app.support.Http.Response;
 import dev.refundfence.app.support.OperatorProbe;
 import dev.refundfence.app.support.PaymentRows;
 import dev.refundfence.app.support.Purchase;
 import dev.refundfence.app.support.SharedStack;
+import dev.refundfence.app.support.TestSql;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -148,8 +149,7 @@ class BatchLinesIT {
     }
 
     private static int countUnhandledLines(ShopBatch batch) {
-        return OPERATORS
-                .owner()
+        return TestSql.owner(SharedStack.STACK)
                 .sql("SELECT unhandled_lines FROM batches WHERE id = " + batch.id())
                 .query(Integer.class)
                 .single();
@@ -160,7 +160,6 @@ class BatchLinesIT {
     }
 
     private static DeskClient desk() {
-        return DeskClient.logIn(
-                SharedStack.STACK.applicationUrl(), SharedStack.REVIEWER.name(), SharedStack.REVIEWER.secret());
+        return DeskClient.of(SharedStack.STACK, SharedStack.REVIEWER);
     }
 }

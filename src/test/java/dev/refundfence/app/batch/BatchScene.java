@@ -3,8 +3,8 @@ package dev.refundfence.app.batch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.intake.IntakeClient;
-import dev.refundfence.app.intake.IntakeClient.Response;
 import dev.refundfence.app.startup.DatabaseStartup;
+import dev.refundfence.app.support.Http.Response;
 import dev.refundfence.fake.FakeProvider;
 import dev.refundfence.services.Progress;
 import dev.refundfence.services.Stack;
@@ -47,8 +47,7 @@ final class BatchScene implements AutoCloseable {
         }
         stack = Stack.start(Progress.printingTo(System.out), plan.with(settings), DatabaseStartup::migrate);
         fakes.forEach((name, fake) -> fake.sendWebhooksTo(URI.create(stack.applicationUrl() + "/webhooks/" + name)));
-        shop = new IntakeClient(
-                stack.applicationUrl(), stack.caller().caller(), stack.caller().secret());
+        shop = IntakeClient.of(stack);
         var schema = stack.applicationSchema();
         connection = new SingleConnectionDataSource(schema.url(), schema.user(), schema.password(), true);
         database = JdbcClient.create(connection);
@@ -75,10 +74,7 @@ final class BatchScene implements AutoCloseable {
 
     /** {@code path} has the query that says how to read an export. Returns the batch's id once it is checked. */
     long uploadAndAwaitPreview(String path, String file) {
-        long id = requireSuccess(() ->
-                        IntakeClient.send(shop.signed("POST", path, null, file).setHeader("Content-Type", "text/csv")))
-                .path("id")
-                .asLong();
+        long id = requireSuccess(() -> shop.upload(path, file)).path("id").asLong();
         awaitZero(
                 "lines are unchecked",
                 () -> number("SELECT line_count - checked_lines + (state = 'checking') FROM batches WHERE id = " + id));

@@ -4,6 +4,7 @@ import static dev.refundfence.app.support.Purchase.SHOP;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.support.EndToEndTest;
+import dev.refundfence.app.support.Http;
 import dev.refundfence.app.support.SharedStack;
 import dev.refundfence.app.support.Shop;
 import dev.refundfence.core.Money;
@@ -12,9 +13,6 @@ import dev.refundfence.fake.FakeProvider;
 import dev.refundfence.fake.FakeStripe;
 import dev.refundfence.services.Stack;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -96,7 +94,7 @@ class ExportKindsIT {
     }
 
     @Test
-    void batch_from_an_adyen_export_skips_payments_that_should_not_be_refunded() throws InterruptedException {
+    void batch_from_an_adyen_export_skips_payments_that_should_not_be_refunded() {
         FakeProvider adyen = SharedStack.OTHERS.get("adyen");
         List<String> ids = IntStream.range(0, 4)
                 .mapToObj(i -> adyen.paymentId(4_900_001 + i))
@@ -123,11 +121,7 @@ class ExportKindsIT {
         shop.awaitZero(
                 "unsent refunds",
                 () -> 1 - adyen.paidOrPendingAmounts(ids.getFirst()).size());
-        try (HttpClient http =
-                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
-            adyen.signedWebhook(adyen.events().getLast())
-                    .postTo(http, URI.create(STACK.applicationUrl() + "/webhooks/adyen"));
-        }
+        SharedStack.deliver("adyen", adyen.events().getLast());
         batch.awaitEnd();
 
         assertThat(ids.stream().map(adyen::paidOrPendingAmounts))
@@ -196,13 +190,8 @@ class ExportKindsIT {
                 .toList();
     }
 
-    private static String downloadResult(ShopBatch batch) throws IOException, InterruptedException {
-        try (HttpClient http = HttpClient.newHttpClient()) {
-            return http.send(
-                            SHOP.signed("GET", "/v1/batches/" + batch.id() + "/result", null, "")
-                                    .build(),
-                            BodyHandlers.ofString())
-                    .body();
-        }
+    private static String downloadResult(ShopBatch batch) {
+        return Http.exchange(SHOP.signed("GET", "/v1/batches/" + batch.id() + "/result", null, ""))
+                .body();
     }
 }

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.app.cli.CommandFixture;
 import dev.refundfence.app.desk.DeskClient;
 import dev.refundfence.app.intake.IntakeClient;
-import dev.refundfence.app.intake.IntakeClient.Response;
 import dev.refundfence.app.support.EndToEndTest;
+import dev.refundfence.app.support.Http.Response;
 import dev.refundfence.app.support.SharedStack;
 import dev.refundfence.app.support.Shop;
 import dev.refundfence.services.Stack;
@@ -25,8 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 class LateRegistrationIT {
     private static final Stack STACK = SharedStack.STACK;
     private static final String CALLER = STACK.caller().caller();
-    private static final IntakeClient API =
-            new IntakeClient(STACK.applicationUrl(), CALLER, STACK.caller().secret());
+    private static final IntakeClient API = IntakeClient.of(STACK);
     private static final String ORDER = "/v1/payments/%237001";
 
     @TempDir
@@ -64,8 +63,7 @@ class LateRegistrationIT {
         assertThat(SharedStack.STRIPE.paidOrPendingAmounts("pi_late_1")).containsExactly(2_000L, 6_000L);
         assertThat(API.get(ORDER).body().path("refunds").size()).isEqualTo(3);
         assertThat(API.get("/v1/refunds?payment_id=%237001").raw().body()).contains("late-rest", "latenight-");
-        DeskClient desk =
-                DeskClient.logIn(STACK.applicationUrl(), SharedStack.APPROVER.name(), SharedStack.APPROVER.secret());
+        DeskClient desk = DeskClient.of(STACK, SharedStack.APPROVER);
         assertThat(desk.open("/desk/find?q=7001").text()).contains("pi_late_1");
         assertThat(desk.open("/desk/payment?caller=" + CALLER + "&id=pi_late_1").text())
                 .contains("#7001");
@@ -90,6 +88,6 @@ class LateRegistrationIT {
     }
 
     private static Response requestRefund(String key, long minor) {
-        return API.post("/v1/refunds", key, IntakeClient.refundBody("#7001", minor, "EUR"));
+        return API.refund(key, "#7001", minor, "EUR");
     }
 }

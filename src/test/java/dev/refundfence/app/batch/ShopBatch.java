@@ -3,8 +3,7 @@ package dev.refundfence.app.batch;
 import static dev.refundfence.app.support.Purchase.SHOP;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.app.intake.IntakeClient;
-import dev.refundfence.app.intake.IntakeClient.Response;
+import dev.refundfence.app.support.Http.Response;
 import dev.refundfence.app.support.PaymentRows;
 import dev.refundfence.app.support.Purchase;
 import java.util.List;
@@ -37,8 +36,7 @@ record ShopBatch(String id) {
 
     /** Uploads a new file, and waits for the preview. {@code query} is encoded, and has an export's options. */
     static ShopBatch upload(String query, String file) {
-        Response uploaded = IntakeClient.send(
-                SHOP.signed("POST", "/v1/batches?" + query, null, file).setHeader("Content-Type", "text/csv"));
+        Response uploaded = SHOP.upload("/v1/batches?" + query, file);
         assertThat(uploaded.status()).as("%s", uploaded.body()).isEqualTo(201);
         return awaitCheck(uploaded);
     }

@@ -7,6 +7,7 @@ import dev.refundfence.app.cli.CommandFixture;
 import dev.refundfence.app.desk.DeskClient;
 import dev.refundfence.app.intake.IntakeClient;
 import dev.refundfence.app.support.EndToEndTest;
+import dev.refundfence.app.support.Http;
 import dev.refundfence.app.support.SharedStack;
 import dev.refundfence.app.support.Shop;
 import dev.refundfence.services.Stack;
@@ -26,8 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 class UploadedFilesIT {
     private static final Stack STACK = SharedStack.STACK;
     private static final String CALLER = STACK.caller().caller();
-    private static final IntakeClient API =
-            new IntakeClient(STACK.applicationUrl(), CALLER, STACK.caller().secret());
+    private static final IntakeClient API = IntakeClient.of(STACK);
     private static final String HEADER =
             "operation_key;provider;provider_payment_id;captured;amount;reason;currency\r\n";
 
@@ -260,7 +260,7 @@ class UploadedFilesIT {
         assertThat(start(path, API.get(path).text("digest")).brief()).isEqualTo("403 approval_required");
         assertThat(SharedStack.STRIPE.paidOrPendingAmounts("pi_needs_approval")).isEmpty();
 
-        DeskClient.logIn(STACK.applicationUrl(), SharedStack.APPROVER.name(), SharedStack.APPROVER.secret())
+        DeskClient.of(STACK, SharedStack.APPROVER)
                 .open("/desk/batch?id=" + id(uploaded))
                 .send("/desk/batch/approve");
 
@@ -290,7 +290,7 @@ class UploadedFilesIT {
         assertThat(SharedStack.STRIPE.paidOrPendingAmounts("pi_by_api")).isEmpty();
     }
 
-    private static IntakeClient.Response start(String batchPath, String digest) {
+    private static Http.Response start(String batchPath, String digest) {
         return API.post(batchPath + "/start", null, "{\"digest\":\"" + digest + "\"}");
     }
 

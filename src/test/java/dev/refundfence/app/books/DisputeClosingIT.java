@@ -3,10 +3,10 @@ package dev.refundfence.app.books;
 import static dev.refundfence.app.support.Purchase.amount;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.app.intake.IntakeClient.Response;
-import dev.refundfence.app.support.DeclineFixture;
 import dev.refundfence.app.support.EndToEndTest;
+import dev.refundfence.app.support.Http.Response;
 import dev.refundfence.app.support.Purchase;
+import dev.refundfence.app.support.SharedStack;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class DisputeClosingIT {
 
     @Test
-    void shop_cannot_unblock_refunds_while_adyen_reports_chargeback() throws InterruptedException {
+    void shop_cannot_unblock_refunds_while_adyen_reports_chargeback() {
         Purchase purchase = chargedBack();
         purchase.markDisputed(true);
         purchase.markDisputed(false);
@@ -34,7 +34,7 @@ class DisputeClosingIT {
     }
 
     @Test
-    void operators_can_close_a_dispute_whose_final_webhook_never_arrived() throws InterruptedException {
+    void operators_can_close_a_dispute_whose_final_webhook_never_arrived() {
         Purchase purchase = chargedBack();
         purchase.fake().dispute(purchase.id(), "CHARGEBACK_REVERSED");
         assertThat(providersPage()).doesNotContain(purchase.id());
@@ -53,19 +53,19 @@ class DisputeClosingIT {
 
         purchase.ask("after", 3_000);
         purchase.await("the send", () -> purchase.paid() > 0);
-        purchase.deliver(purchase.lastEvent());
+        purchase.deliverLastEvent();
         assertThat(purchase.awaitDecision("after")).isEqualTo("succeeded");
         purchase.assertPaidOnce(3_000);
     }
 
     private static String providersPage() {
-        return DeclineFixture.desk().open("/desk/providers").text();
+        return SharedStack.desk().open("/desk/providers").text();
     }
 
-    private static Purchase chargedBack() throws InterruptedException {
+    private static Purchase chargedBack() {
         Purchase purchase = Purchase.at("adyen");
         purchase.fake().dispute(purchase.id(), "CHARGEBACK");
-        purchase.deliver(purchase.lastEvent());
+        purchase.deliverLastEvent();
         assertThat(purchase.payment().text("disputed")).isEqualTo("true");
         return purchase;
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.app.intake.IntakeClient;
 import dev.refundfence.app.stripe.StripeAccount;
 import dev.refundfence.app.support.EndToEndTest;
+import dev.refundfence.app.support.Http;
 import dev.refundfence.app.support.SharedStack;
 import dev.refundfence.app.support.Shop;
 import dev.refundfence.client.Cancellation;
@@ -27,7 +28,7 @@ class DisputesIT {
     @AutoClose
     private static final Shop SHOP = Shop.at(STACK, CALLER);
 
-    private final IntakeClient caller = new IntakeClient(STACK.applicationUrl(), CALLER, SharedStack.SECRET + CALLER);
+    private final IntakeClient caller = IntakeClient.of(STACK, CALLER);
 
     @Test
     void shop_cannot_refund_amount_already_charged_back() {
@@ -76,8 +77,8 @@ class DisputesIT {
         assertThat(caller.get("/v1/payments/told").text("refundable_minor")).isEqualTo("6900");
     }
 
-    private IntakeClient.Response refund(String key, String payment) {
-        return caller.post("/v1/refunds", key, IntakeClient.refundBody(payment, 3_000, "EUR"));
+    private Http.Response refund(String key, String payment) {
+        return caller.refund(key, payment, 3_000, "EUR");
     }
 
     private static void takes(String payment) {

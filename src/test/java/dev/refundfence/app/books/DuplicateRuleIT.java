@@ -3,8 +3,9 @@ package dev.refundfence.app.books;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.desk.DeskClient;
-import dev.refundfence.app.intake.IntakeClient.Response;
 import dev.refundfence.app.support.EndToEndTest;
+import dev.refundfence.app.support.Http.Response;
+import dev.refundfence.app.support.OperatorClient;
 import dev.refundfence.app.support.OperatorProbe;
 import dev.refundfence.app.support.Purchase;
 import dev.refundfence.app.support.SharedStack;
@@ -48,12 +49,12 @@ class DuplicateRuleIT {
 
     @BeforeAll
     static void logIn() {
-        desk = DeskClient.logIn(SharedStack.STACK.applicationUrl(), SUPPORT.name(), SUPPORT.secret());
+        desk = DeskClient.of(SharedStack.STACK, SUPPORT);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"stripe", "adyen"})
-    void refund_needs_review_after_a_dashboard_refund_of_a_similar_amount(String provider) throws InterruptedException {
+    void refund_needs_review_after_a_dashboard_refund_of_a_similar_amount(String provider) {
         Purchase purchase = Purchase.at(provider);
         refundInDashboard(purchase, 3_000);
         purchase.rows().age(Duration.ofDays(2));
@@ -74,8 +75,7 @@ class DuplicateRuleIT {
 
     @ParameterizedTest
     @CsvSource({"stripe, needs_response, lost", "adyen, CHARGEBACK, SECOND_CHARGEBACK"})
-    void losing_a_small_dispute_does_not_prevent_a_much_larger_refund(String provider, String open, String lost)
-            throws InterruptedException {
+    void losing_a_small_dispute_does_not_prevent_a_much_larger_refund(String provider, String open, String lost) {
         Purchase purchase = Purchase.at(provider, 20_000);
         purchase.fake().limitDisputeTo(purchase.id(), 2_000);
         purchase.reportDispute(open);
@@ -94,7 +94,7 @@ class DuplicateRuleIT {
 
     /** Stripe documents {@code charge_disputed} for a charge that was charged back, and does not say whether a part is enough. */
     @Test
-    void refund_that_stripe_declines_after_partial_chargeback_needs_review() throws InterruptedException {
+    void refund_that_stripe_declines_after_partial_chargeback_needs_review() {
         Purchase purchase = Purchase.at("stripe", 20_000);
         SharedStack.STRIPE.rejectAlways(purchase.id(), "\"code\":\"charge_disputed\"");
         purchase.fake().limitDisputeTo(purchase.id(), 2_000);
@@ -134,8 +134,7 @@ class DuplicateRuleIT {
 
     @ParameterizedTest
     @CsvSource({"stripe, dashboard", "stripe, desk", "adyen, dashboard", "adyen, desk"})
-    void refund_waiting_for_funds_is_not_resent_if_customer_was_refunded_meanwhile(String provider, String replacedAt)
-            throws InterruptedException {
+    void refund_waiting_for_funds_is_not_resent_if_customer_was_refunded_meanwhile(String provider, String replacedAt) {
         Purchase purchase = Purchase.at(provider);
         purchase.fake().simulateLowBalance(purchase.id());
         purchase.ask(REFUND, 3_000);
@@ -143,7 +142,7 @@ class DuplicateRuleIT {
             // Adyen accepts every request, and declines it by webhook.
             purchase.await(
                     "the send", () -> !purchase.fake().refundIds(purchase.id()).isEmpty());
-            purchase.deliver(purchase.lastEvent());
+            purchase.deliverLastEvent();
         }
         purchase.awaitDecision(REFUND);
         assertThat(purchase.refund(REFUND).text("review_reason")).isEqualTo("insufficient_balance");
@@ -172,8 +171,7 @@ class DuplicateRuleIT {
 
     @ParameterizedTest
     @CsvSource({"stripe, needs_response, won", "adyen, CHARGEBACK, CHARGEBACK_REVERSED"})
-    void operator_can_cancel_refund_waiting_for_dispute_to_end(String provider, String open, String won)
-            throws InterruptedException {
+    void operator_can_cancel_refund_waiting_for_dispute_to_end(String provider, String open, String won) {
         Purchase purchase = Purchase.at(provider);
         purchase.reportDispute(open);
         purchase.ask(REFUND, 3_000);
@@ -195,8 +193,7 @@ class DuplicateRuleIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"stripe", "adyen"})
-    void refund_already_paid_in_provider_dashboard_is_not_reported_as_failed(String provider)
-            throws InterruptedException {
+    void refund_already_paid_in_provider_dashboard_is_not_reported_as_failed(String provider) {
         Purchase purchase = Purchase.at(provider);
         refundInDashboard(purchase, 3_000);
         purchase.ask(REFUND, 3_000);
@@ -214,13 +211,13 @@ class DuplicateRuleIT {
         assertThat(inbox(purchase)).isEmpty();
     }
 
-    private static void refundInDashboard(Purchase purchase, long minor) throws InterruptedException {
+    private static void refundInDashboard(Purchase purchase, long minor) {
         purchase.fake().refundInDashboard(purchase.id(), minor);
-        purchase.deliver(purchase.lastEvent());
+        purchase.deliverLastEvent();
     }
 
     /** One operator fills in the desk's refund dialog and another approves. Returns when the refund has succeeded. */
-    private static void refundAtDesk(Purchase purchase, long minor) throws InterruptedException {
+    private static void refundAtDesk(Purchase purchase, long minor) {
         String key = "desk-" + UUID.randomUUID().toString().replace("-", "").substring(0, 16);
         String dialog = "/desk/payment/refund?caller=%s&id=%s&key=%s&amount=%s"
                 .formatted(Purchase.CALLER, purchase.id(), key, Purchase.amount(minor));
@@ -229,19 +226,16 @@ class DuplicateRuleIT {
                         .text())
                 .contains("Refund created");
 
-        Response held = OPERATORS.get("/refunds/" + Purchase.CALLER + "/" + key);
-        Response approval = OPERATORS.post(
-                APPROVER,
-                "/resolutions/" + held.text("proposal") + "/approve",
-                "{\"effect\":\"" + held.text("effect") + "\"}");
+        Response approval = OperatorClient.of(SharedStack.STACK, APPROVER)
+                .approveAsShown("/operator/v1/refunds/" + Purchase.CALLER + "/" + key);
         assertThat(approval.status()).as("%s", approval.body()).isEqualTo(200);
         awaitPayout(purchase, key, minor);
     }
 
     /** Waits until the provider has paid this amount, delivers its webhook, and waits until the refund has succeeded. */
-    private static void awaitPayout(Purchase purchase, String key, long minor) throws InterruptedException {
+    private static void awaitPayout(Purchase purchase, String key, long minor) {
         purchase.await("the send", () -> paid(purchase).contains(minor));
-        purchase.deliver(purchase.lastEvent());
+        purchase.deliverLastEvent();
         purchase.await(
                 "the success",
                 () -> Purchase.SHOP.get("/v1/refunds/" + key).text("state").equals("succeeded"));

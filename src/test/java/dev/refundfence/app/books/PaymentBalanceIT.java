@@ -4,9 +4,9 @@ import static dev.refundfence.app.cli.Commands.refunds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.cli.CommandFixture;
-import dev.refundfence.app.intake.IntakeClient.Response;
 import dev.refundfence.app.stripe.StripeAccount;
 import dev.refundfence.app.support.EndToEndTest;
+import dev.refundfence.app.support.Http.Response;
 import dev.refundfence.app.support.OperatorProbe;
 import dev.refundfence.app.support.PaymentScene;
 import dev.refundfence.app.support.SharedStack;
@@ -73,7 +73,7 @@ class PaymentBalanceIT {
     @Test
     void operator_cannot_mark_pending_refund_as_unpaid() {
         PaymentScene payment = captured("slowbank", 10_000, "EUR");
-        STRIPE.setInitialStatus(payment.atStripe(), "pending");
+        STRIPE.setInitialStatus(payment.id(), "pending");
         payment.ask("slowbank", 3_000);
         SHOP.awaitAttempt("slowbank", "send pending");
         SHOP.backdateFirstSend("slowbank", "61 DAY");
@@ -81,7 +81,7 @@ class PaymentBalanceIT {
         assertThat(SHOP.stateAndReason("slowbank")).isEqualTo("manual_review pending_too_long");
 
         assertThat(payment.propose("confirm_nothing_moved", "").brief()).isEqualTo("409 payout_recorded");
-        STRIPE.setStatusOfAllRefunds(payment.atStripe(), "succeeded");
+        STRIPE.setStatusOfAllRefunds(payment.id(), "succeeded");
 
         SHOP.awaitState("slowbank", "succeeded");
         ends(payment, "'nothing moved' rejected", "Stripe moved [3000], refunded 3000, outside 0, refundable 7000");
@@ -106,8 +106,7 @@ class PaymentBalanceIT {
     @Test
     void rejecting_a_refund_request_makes_its_amount_refundable_again() {
         try (Shop limited = Shop.at(STACK, "limited")) {
-            PaymentScene payment =
-                    captured(new PaymentScene(limited, "limited", "withdrawn", new Money(10_000, "EUR")));
+            PaymentScene payment = captured(new PaymentScene(limited, "withdrawn", new Money(10_000, "EUR")));
             payment.operatorAsks(10_000);
             Response meanwhile = payment.ask("of-the-shop", 10_000);
             assertThat(meanwhile.brief()).isEqualTo("422 balance_reserved");
@@ -145,13 +144,13 @@ class PaymentBalanceIT {
     void manual_payout_is_rejected_if_stripe_says_the_customer_already_has_the_money(String code) {
         PaymentScene payment = captured(code, 5_600, "EUR");
         boolean disputed = code.equals("charge_disputed");
-        STRIPE.rejectNext(payment.atStripe(), "\"code\":\"" + code + "\"");
+        STRIPE.rejectNext(payment.id(), "\"code\":\"" + code + "\"");
         // After the read, so that only the rejection tells of it.
         STRIPE.duringNextPaymentRead(
-                payment.atStripe(),
+                payment.id(),
                 disputed
-                        ? () -> STRIPE.dispute(payment.atStripe(), "lost")
-                        : () -> STRIPE.refundInDashboard(payment.atStripe(), 5_600));
+                        ? () -> STRIPE.dispute(payment.id(), "lost")
+                        : () -> STRIPE.refundInDashboard(payment.id(), 5_600));
 
         payment.refund(5_600, disputed ? "paid_another_way" : "failed");
         payment.awaitRest();
@@ -168,7 +167,7 @@ class PaymentBalanceIT {
     @Test
     void uncaptured_part_of_a_payment_is_not_counted_as_a_refund() {
         PaymentScene payment = registered(scene("partial", 9_000, "EUR"));
-        STRIPE.capturePartWithRestAsRefund(payment.atStripe(), 9_000, 16_000, "eur");
+        STRIPE.capturePartWithRestAsRefund(payment.id(), 9_000, 16_000, "eur");
 
         payment.tell("refund.created");
         payment.awaitRest();
@@ -189,7 +188,7 @@ class PaymentBalanceIT {
         assertThat(refunds("settlement", "stripe", report)).contains("[chargeback]: 1, of which 1 open", "exit 1");
         Response meanwhile = payment.ask("reported", 1_000);
         assertThat(meanwhile.brief()).isEqualTo("422 balance_reserved");
-        STRIPE.dispute(payment.atStripe(), "lost");
+        STRIPE.dispute(payment.id(), "lost");
         captureAtStripe(payment);
         payment.awaitRest();
 
@@ -218,7 +217,7 @@ class PaymentBalanceIT {
     @Test
     void pending_refund_shows_what_it_is_waiting_for() {
         PaymentScene payment = captured("konbini", 6_400, "JPY");
-        STRIPE.setInitialStatus(payment.atStripe(), "requires_action");
+        STRIPE.setInitialStatus(payment.id(), "requires_action");
         String waits = "waits for the customer's bank details until 2027-01-15T08:00:00Z";
 
         payment.ask("konbini", 6_400);
@@ -231,13 +230,13 @@ class PaymentBalanceIT {
                         .body()
                         .toString()
                         .contains(waits));
-        STRIPE.setStatusOfAllRefunds(payment.atStripe(), "succeeded");
+        STRIPE.setStatusOfAllRefunds(payment.id(), "succeeded");
         SHOP.awaitState("konbini", "succeeded");
         ends(payment, waits, "Stripe moved [6400], refunded 6400, outside 0, refundable 0");
     }
 
     private static PaymentScene scene(String name, long minor, String currency) {
-        return new PaymentScene(SHOP, CALLER, name, new Money(minor, currency));
+        return new PaymentScene(SHOP, name, new Money(minor, currency));
     }
 
     private static PaymentScene captured(String name, long minor, String currency) {
@@ -251,7 +250,7 @@ class PaymentBalanceIT {
 
     private static void captureAtStripe(PaymentScene payment) {
         Money money = payment.captured();
-        STRIPE.capture(payment.atStripe(), money.minor(), money.currency().toLowerCase(Locale.ROOT));
+        STRIPE.capture(payment.id(), money.minor(), money.currency().toLowerCase(Locale.ROOT));
     }
 
     private static PaymentScene registered(PaymentScene payment) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.app.intake.IntakeClient;
 import dev.refundfence.app.stripe.StripeAccount;
 import dev.refundfence.app.support.EndToEndTest;
+import dev.refundfence.app.support.Http;
 import dev.refundfence.app.support.SharedStack;
 import dev.refundfence.app.support.Shop;
 import dev.refundfence.client.Cancellation;
@@ -30,7 +31,7 @@ class PaymentReadIT {
     @AutoClose
     private static final Shop SHOP = Shop.at(STACK, CALLER);
 
-    private final IntakeClient caller = new IntakeClient(STACK.applicationUrl(), CALLER, SharedStack.SECRET + CALLER);
+    private final IntakeClient caller = IntakeClient.of(STACK, CALLER);
 
     @AfterEach
     void our_books_never_contradict_themselves() {
@@ -133,16 +134,12 @@ class PaymentReadIT {
         assertThat(caller.get("/v1/payments/many").body().path("external")).isEmpty();
     }
 
-    private IntakeClient.Response register(String payment, String atStripe, long minor, String currency) {
-        return caller.put("/v1/payments/" + payment, """
-                {"provider":"stripe","provider_payment_id":"%s","captured_minor":%d,"currency":"%s"}\
-                """.formatted(atStripe, minor, currency));
+    private Http.Response register(String payment, String atStripe, long minor, String currency) {
+        return caller.register(payment, "stripe", atStripe, minor, currency);
     }
 
     private void refund(String key, String payment, long minor, String currency) {
-        assertThat(caller.post("/v1/refunds", key, IntakeClient.refundBody(payment, minor, currency))
-                        .status())
-                .isEqualTo(201);
+        assertThat(caller.refund(key, payment, minor, currency).status()).isEqualTo(201);
     }
 
     /** Registers 100.00 EUR, asks for 30.00 and waits for that state. */

@@ -32,7 +32,6 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.springframework.jdbc.core.simple.JdbcClient;
 
 /** Cases that shops and operators have reported, reproduced on a running stack. */
 @EndToEndTest
@@ -47,7 +46,7 @@ class RefundEdgeCasesIT {
     @AutoClose
     private static final Shop SHOP = Shop.at(STACK, CALLER);
 
-    private final IntakeClient caller = new IntakeClient(STACK.applicationUrl(), CALLER, SharedStack.SECRET + CALLER);
+    private final IntakeClient caller = IntakeClient.of(STACK, CALLER);
 
     @Test
     void operator_can_resend_a_refund_that_was_declined_for_insufficient_funds() {
@@ -155,7 +154,8 @@ class RefundEdgeCasesIT {
                     .contains("paymentId")
                     .doesNotContain("Miller");
         }
-        assertThat(owner().sql(
+        assertThat(TestSql.owner(STACK)
+                        .sql(
                                 "SELECT operation_key FROM refund_jobs WHERE reason = 'for Miller' AND metadata LIKE '%Miller%'")
                         .query(String.class)
                         .list())
@@ -166,7 +166,8 @@ class RefundEdgeCasesIT {
     void workflow_fails_if_it_cannot_find_its_refund_in_the_database() throws Exception {
         STRIPE.rejectNext("pi_before", NO_MONEY);
         refund("before", "manual_review");
-        owner().sql(
+        TestSql.owner(STACK)
+                .sql(
                         "UPDATE refund_jobs SET operation_key = 'after' WHERE caller = 'cases' AND operation_key = 'before'")
                 .update();
         resolve("after", "confirm_nothing_moved", "", "release 15.00 EUR");
@@ -202,7 +203,8 @@ class RefundEdgeCasesIT {
                         .getFieldsOrThrow("database")
                         .getData()
                         .toStringUtf8())
-                .contains(owner().sql("SELECT CONCAT(DATABASE(), ' (id ', id, ')') FROM database_id")
+                .contains(TestSql.owner(STACK)
+                        .sql("SELECT CONCAT(DATABASE(), ' (id ', id, ')') FROM database_id")
                         .query(String.class)
                         .single());
     }
@@ -212,8 +214,7 @@ class RefundEdgeCasesIT {
         takes("charged_back");
         tell(
                 "{\"type\":\"charge.dispute.created\",\"data\":{\"object\":{\"id\":\"dp_1\",\"payment_intent\":\"pi_charged_back\"}}}");
-        assertThat(caller.post("/v1/refunds", "late", IntakeClient.refundBody("charged_back", 100, "EUR"))
-                        .text("pending_reason"))
+        assertThat(caller.refund("late", "charged_back", 100, "EUR").text("pending_reason"))
                 .startsWith("held: the payment is disputed");
         caller.post("/v1/refunds/late/cancel", null, "");
     }
@@ -242,9 +243,5 @@ class RefundEdgeCasesIT {
 
     private static WorkflowStub run(String key) {
         return SHOP.temporal.newUntypedWorkflowStub("refund/cases/" + key);
-    }
-
-    private static JdbcClient owner() {
-        return TestSql.client(Invariants.asOwner(STACK.applicationSchema()));
     }
 }

@@ -3,9 +3,9 @@ package dev.refundfence.app.books;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.support.EndToEndTest;
-import dev.refundfence.app.support.OperatorProbe;
 import dev.refundfence.app.support.Purchase;
 import dev.refundfence.app.support.SharedStack;
+import dev.refundfence.app.support.TestSql;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -13,14 +13,13 @@ import org.junit.jupiter.api.Test;
 @EndToEndTest
 @Tag("slow")
 class RefundsInReviewIT {
-    private static final OperatorProbe OPERATORS = new OperatorProbe(SharedStack.STACK);
 
     @Test
-    void refund_blocked_by_a_dashboard_refund_is_sent_when_the_dashboard_refund_fails() throws InterruptedException {
+    void refund_blocked_by_a_dashboard_refund_is_sent_when_the_dashboard_refund_fails() {
         Purchase purchase = inReviewBesideDashboardRefund();
 
         purchase.fake().failAllRefunds(purchase.id());
-        purchase.deliver(purchase.lastEvent());
+        purchase.deliverLastEvent();
         purchase.await("the return", () -> outflows(purchase, "state <> 'reversed'") == 0);
 
         assertThat(purchase.state("waits")).isNotEqualTo("manual_review");
@@ -48,8 +47,7 @@ class RefundsInReviewIT {
     }
 
     private static int outflows(Purchase purchase, String condition) {
-        return OPERATORS
-                .owner()
+        return TestSql.owner(SharedStack.STACK)
                 .sql("SELECT COUNT(*) FROM outflows WHERE payment_id = ? AND " + condition)
                 .param(purchase.id())
                 .query(Integer.class)

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.desk.DeskClient;
 import dev.refundfence.app.intake.IntakeClient;
-import dev.refundfence.app.intake.IntakeClient.Response;
-import dev.refundfence.app.support.DeclineFixture;
 import dev.refundfence.app.support.EndToEndTest;
+import dev.refundfence.app.support.Http.Response;
 import dev.refundfence.app.support.OperatorProbe;
 import dev.refundfence.app.support.Purchase;
 import dev.refundfence.app.support.SharedStack;
+import dev.refundfence.app.support.TestSql;
 import dev.refundfence.fake.FakeAdyen;
 import dev.refundfence.services.Stack;
 import java.time.Duration;
@@ -26,13 +26,11 @@ class RequestOutcomesIT {
 
     private static final Stack STACK = SharedStack.STACK;
     private static final OperatorProbe OPERATORS = new OperatorProbe(STACK);
-    private static final IntakeClient SHOP =
-            new IntakeClient(STACK.applicationUrl(), Purchase.CALLER, SharedStack.SECRET + Purchase.CALLER);
+    private static final IntakeClient SHOP = IntakeClient.of(STACK, Purchase.CALLER);
 
     @ParameterizedTest
     @CsvSource({"won, succeeded, 3000", "lost, paid_another_way, 0"})
-    void refund_of_a_disputed_payment_is_sent_only_if_we_win_the_dispute(String result, String state, long paid)
-            throws InterruptedException {
+    void refund_of_a_disputed_payment_is_sent_only_if_we_win_the_dispute(String result, String state, long paid) {
         Purchase purchase = Purchase.at("stripe");
         purchase.reportDispute("needs_response");
 
@@ -46,8 +44,7 @@ class RequestOutcomesIT {
 
     @ParameterizedTest
     @CsvSource({"won, succeeded, 3000", "lost, paid_another_way, 0"})
-    void refund_is_put_on_hold_if_stripe_declines_it_because_of_a_dispute(String result, String state, long paid)
-            throws InterruptedException {
+    void refund_is_put_on_hold_if_stripe_declines_it_because_of_a_dispute(String result, String state, long paid) {
         Purchase purchase = Purchase.at("stripe");
         SharedStack.STRIPE.rejectNext(purchase.id(), "\"code\":\"charge_disputed\"");
         SharedStack.STRIPE.duringNextPaymentRead(
@@ -64,30 +61,30 @@ class RequestOutcomesIT {
     }
 
     @Test
-    void declined_adyen_refund_is_retried_after_won_dispute() throws InterruptedException {
+    void declined_adyen_refund_is_retried_after_won_dispute() {
         Purchase purchase = heldAfterAdyensRejection();
 
         purchase.reportDispute("CHARGEBACK_REVERSED");
 
         purchase.await("the second send", () -> purchase.paid() > 0);
-        purchase.deliver(purchase.lastEvent());
+        purchase.deliverLastEvent();
         assertThat(purchase.awaitDecision("return")).isEqualTo("succeeded");
         assertThat(purchase.openCases()).isEmpty();
         purchase.assertPaidOnce(3_000);
     }
 
-    private static Purchase heldAfterAdyensRejection() throws InterruptedException {
+    private static Purchase heldAfterAdyensRejection() {
         Purchase purchase = Purchase.at("adyen");
         ((FakeAdyen) purchase.fake())
                 .rejectNext(purchase.id(), "Already fully disputed, no balance available for new requested refund");
         purchase.ask("return", 3_000);
         purchase.awaitSendOrStop("return");
 
-        purchase.deliver(purchase.lastEvent());
+        purchase.deliverLastEvent();
         purchase.reportDispute("CHARGEBACK");
 
         awaitHold(purchase);
-        assertThat(DeclineFixture.desk().open(page(purchase)).text()).contains("we resume your refund");
+        assertThat(SharedStack.desk().open(page(purchase)).text()).contains("we resume your refund");
         return purchase;
     }
 
@@ -96,7 +93,7 @@ class RequestOutcomesIT {
         Purchase purchase = Purchase.at("stripe");
         SharedStack.STRIPE.rejectNext(purchase.id(), "\"code\":\"expired_card\"");
         String key = purchase.key("return");
-        OPERATORS.post(STACK.operators().first(), "/refunds", """
+        OPERATORS.post("/refunds", """
                 {"dry_run":false,"caller":"%s","operation_key":"%s","payment_id":"%s","amount_minor":3000,
                 "currency":"EUR","reason":"goodwill"}""".formatted(Purchase.CALLER, key, purchase.id()));
         OPERATORS.post(
@@ -105,11 +102,10 @@ class RequestOutcomesIT {
                 "{\"effect\":\"send 30.00 EUR\"}");
         assertThat(purchase.awaitDecision("return")).isEqualTo("failed");
 
-        DeskClient desk = DeclineFixture.desk();
+        DeskClient desk = SharedStack.desk();
         assertThat(desk.open("/desk?cause=unpaid").text()).contains(key);
         assertThat(desk.open(page(purchase)).text()).contains("Mark as handled");
-        String id = OPERATORS
-                .owner()
+        String id = TestSql.owner(STACK)
                 .sql("SELECT id FROM refund_jobs WHERE operation_key = ?")
                 .param(key)
                 .query(String.class)
@@ -138,7 +134,7 @@ class RequestOutcomesIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"stripe", "adyen"})
-    void importing_same_manual_payout_twice_deducts_it_once(String provider) throws InterruptedException {
+    void importing_same_manual_payout_twice_deducts_it_once(String provider) {
         Purchase purchase = Purchase.at(provider);
         String path = "/v1/payments/" + purchase.id();
         assertThat(SHOP.put(path, withHistory(purchase, "")).body().toString()).contains("paid_another_way");
@@ -151,7 +147,7 @@ class RequestOutcomesIT {
         purchase.ask("another", 3_000);
         purchase.awaitSendOrStop("another");
         if (provider.equals("adyen")) {
-            purchase.deliver(purchase.lastEvent());
+            purchase.deliverLastEvent();
         }
 
         assertThat(purchase.awaitDecision("another")).isEqualTo("succeeded");

@@ -133,9 +133,7 @@ class RefundClientsIT {
         @Override
         void dispute() {
             var caller = new IntakeClient(SharedStack.STACK.applicationUrl(), CALLER, SECRET);
-            assertThat(caller.post("/v1/payments/" + id + "/dispute", null, "{\"disputed\":true}")
-                            .status())
-                    .isEqualTo(200);
+            assertThat(caller.markDisputed(id, true).status()).isEqualTo(200);
         }
     }
 }

@@ -69,7 +69,7 @@ class CrashIT {
                         .withJavaArguments(PausePointServer.program()),
                 DatabaseStartup::migrate);
         shop = Shop.at(stack, stack.caller().caller());
-        watch = new RefundProbe(stack);
+        watch = new RefundProbe(shop);
         List<Instance> instances = List.of(stack.application(), stack.addApplication());
         instances.forEach(Instance::start);
         ProcessLogs logs = new ProcessLogs(folder);
@@ -79,7 +79,7 @@ class CrashIT {
 
     @AfterEach
     void stop() throws IOException {
-        watch.close();
+
         shop.close();
         stack.close();
         observer.close();

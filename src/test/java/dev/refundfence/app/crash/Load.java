@@ -1,6 +1,7 @@
 package dev.refundfence.app.crash;
 
 import dev.refundfence.app.intake.IntakeClient;
+import dev.refundfence.app.support.Http;
 import dev.refundfence.app.support.Shop;
 import dev.refundfence.services.Instance;
 import dev.refundfence.services.Stack;
@@ -40,10 +41,7 @@ final class Load implements AutoCloseable {
         Load load = new Load(
                 name,
                 instances.stream()
-                        .map(instance -> new IntakeClient(
-                                instance.url(),
-                                stack.caller().caller(),
-                                stack.caller().secret()))
+                        .map(instance -> IntakeClient.of(stack).at(instance))
                         .toList());
         IntStream.range(0, CALLERS).forEach(i -> load.callers.execute(load::requestRefunds));
         return load;
@@ -65,7 +63,7 @@ final class Load implements AutoCloseable {
         String refund = IntakeClient.refundBody(name + "-pay-" + number % PAYMENTS, 1 + number % 1000, "TWD");
         try {
             // Without a timeout, a suspended instance would block all callers, leaving no refunds to take over.
-            int status = IntakeClient.send(endpoint.signed("POST", "/v1/refunds", name + "-" + number, refund)
+            int status = Http.send(endpoint.signed("POST", "/v1/refunds", name + "-" + number, refund)
                             .timeout(REQUEST_TIMEOUT))
                     .status();
             return status == 200 || status == 201;

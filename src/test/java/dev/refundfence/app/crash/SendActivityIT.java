@@ -74,14 +74,14 @@ class SendActivityIT {
                 DatabaseStartup::migrate);
         worker = stack.application();
         shop = Shop.at(stack, stack.caller().caller());
-        probe = new RefundProbe(stack);
+        probe = new RefundProbe(shop);
         held = new HeldRefunds(shop, stripe, pausePoints);
         assumeFalse(stack.temporal().isEmbedded(), "needs a real Temporal server");
     }
 
     @AfterAll
     static void stop() throws IOException {
-        probe.close();
+
         shop.close();
         stack.close();
         pausePoints.close();

@@ -72,7 +72,7 @@ class SoakIT {
         Instance stalled = stack.addApplication();
         killed.forEach(Instance::start);
         stalled.start();
-        watch = new RefundProbe(stack);
+        watch = new RefundProbe(shop);
         soak = new Soak(stack, shop, watch, killed, stalled);
     }
 
@@ -86,7 +86,7 @@ class SoakIT {
 
     @AfterEach
     void stop() throws IOException {
-        watch.close();
+
         shop.close();
         stack.close();
         observer.close();

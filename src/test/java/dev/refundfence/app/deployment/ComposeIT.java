@@ -96,8 +96,8 @@ class ComposeIT {
         SHELL.run(Guide.block("compose", "deploy/test-payment"));
         awaitPaid("return-1");
 
-        var desk = DeskClient.logIn(
-                asCaller("printf %s $REFUND_FENCE_URL"), "operator", asCaller("printf %s $DESK_PASSWORD"));
+        var desk = new DeskClient(asCaller("printf %s $REFUND_FENCE_URL"))
+                .logIn("operator", asCaller("printf %s $DESK_PASSWORD"));
         assertThat(desk.open("/desk/refund?caller=shop&key=return-1")
                         .select("a[href*=/namespaces/default/]")
                         .eachAttr("href"))

@@ -8,9 +8,11 @@ import com.sun.net.httpserver.HttpServer;
 import dev.refundfence.app.cli.Commands;
 import dev.refundfence.app.deployment.AuthorizationServer.Account;
 import dev.refundfence.app.intake.IntakeClient;
-import dev.refundfence.app.intake.IntakeClient.Response;
 import dev.refundfence.app.support.DeskBrowser;
 import dev.refundfence.app.support.EndToEndTest;
+import dev.refundfence.app.support.Http;
+import dev.refundfence.app.support.Http.Response;
+import dev.refundfence.app.support.OperatorClient;
 import dev.refundfence.app.support.RawRequest;
 import dev.refundfence.app.support.SharedStack;
 import dev.refundfence.app.support.Shop;
@@ -23,7 +25,6 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
-import java.net.http.HttpRequest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -167,7 +168,7 @@ class ProductionIT {
         for (int i = 0; i < 30; i++) {
             String key = "traced-" + i;
             String trace = UUID.randomUUID().toString().replace("-", "");
-            IntakeClient.send(client.signed("POST", "/v1/refunds", key, IntakeClient.refundBody("traced", 100, "TWD"))
+            Http.send(client.signed("POST", "/v1/refunds", key, IntakeClient.refundBody("traced", 100, "TWD"))
                     .header("traceparent", "00-" + trace + "-b7ad6b7169203331-01"));
             SHOP.awaitState(key, "succeeded");
             if (Files.readAllLines(instance.log()).stream()
@@ -182,7 +183,7 @@ class ProductionIT {
     void traces_do_not_reveal_payment_ids_from_urls() {
         String trace = "1bf7651916cd43dd8448eb211c80319c";
 
-        IntakeClient.send(client.signed("GET", "/v1/payments/ann@shop.example", null, "")
+        Http.send(client.signed("GET", "/v1/payments/ann@shop.example", null, "")
                 .header("traceparent", "00-" + trace + "-b7ad6b7169203331-01"));
 
         SHOP.await("the request's span", "traced-0", () -> !spans(trace).isEmpty());
@@ -384,15 +385,10 @@ class ProductionIT {
     }
 
     private static Response get(String login, String path) {
-        return IntakeClient.send(request(login, path));
+        return new OperatorClient(url, login).get(OperatorClient.ROOT + path);
     }
 
     private static Response send(String login, String path, String type, String body) {
-        return IntakeClient.send(
-                request(login, path).header("Content-Type", type).POST(HttpRequest.BodyPublishers.ofString(body)));
-    }
-
-    private static HttpRequest.Builder request(String login, String path) {
-        return HttpRequest.newBuilder(URI.create(url + "/operator/v1" + path)).header("Authorization", login);
+        return new OperatorClient(url, login).upload(OperatorClient.ROOT + path, type, body);
     }
 }

@@ -1,10 +1,10 @@
 package dev.refundfence.app.desk;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.app.desk.Visitor.Response;
+import dev.refundfence.app.desk.DeskClient.Response;
 import dev.refundfence.app.operator.RefundRequestService;
+import dev.refundfence.app.support.OperatorClient;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.StoreFixture;
@@ -14,7 +14,6 @@ import dev.refundfence.engine.intake.RequestSource;
 import dev.refundfence.engine.review.rules.Subject;
 import dev.refundfence.refund.IntakeResult;
 import dev.refundfence.refund.RejectionCode;
-import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -122,8 +121,8 @@ class CallerAccessTest {
             "POST /desk/login/language");
 
     private static DeskFixture desk;
-    private static Visitor insider;
-    private static Visitor outsider;
+    private static DeskClient insider;
+    private static DeskClient outsider;
 
     @BeforeAll
     static void start() {
@@ -146,10 +145,9 @@ class CallerAccessTest {
                 "--refunds.callers." + caller + ".secrets=" + DeskFixture.SECRET);
     }
 
-    private static Visitor visitor(String account) {
-        Visitor visitor = new Visitor(desk).logIn(account);
-        String password = account + ":" + DeskFixture.SECRET;
-        visitor.headers.put("Authorization", "Basic " + Base64.getEncoder().encodeToString(password.getBytes(UTF_8)));
+    private static DeskClient visitor(String account) {
+        DeskClient visitor = new DeskClient(desk).logIn(account);
+        visitor.headers.put("Authorization", OperatorClient.basic(account, DeskFixture.SECRET));
         return visitor;
     }
 
@@ -229,7 +227,7 @@ class CallerAccessTest {
         assertThat(outsider.get("/operator/v1/api-docs").status()).isEqualTo(200);
     }
 
-    private static Response send(Visitor visitor, String request) {
+    private static Response send(DeskClient visitor, String request) {
         String[] parts = (request + " ").split(" ", 3);
         String body = parts[2].strip();
         if (parts[1].matches("/desk/find(\\?.*)?")) {
@@ -250,7 +248,7 @@ class CallerAccessTest {
 
         private static final Pattern OF_SHOP = Pattern.compile("(?:pay|refund|asked)-\\d+|€15\\.00");
 
-        static Outcome of(Visitor visitor, String request) {
+        static Outcome of(DeskClient visitor, String request) {
             long before = actions();
             Response response = send(visitor, request);
             Set<String> revealed = OF_SHOP.matcher(response.body())

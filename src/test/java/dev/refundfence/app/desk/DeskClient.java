@@ -1,17 +1,18 @@
 package dev.refundfence.app.desk;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.desk.page.CurrentUser;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.CookieManager;
+import dev.refundfence.app.support.Http;
+import dev.refundfence.services.Stack;
+import dev.refundfence.services.StackOperators.Operator;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jsoup.Jsoup;
@@ -20,45 +21,60 @@ import org.jsoup.nodes.TextNode;
 import org.jsoup.select.Elements;
 import org.springframework.util.LinkedMultiValueMap;
 import org.springframework.util.MultiValueMap;
+import org.springframework.web.util.HtmlUtils;
 
-/** An operator's session at the desk. Like a browser, it sends the hidden fields of the page that was read. */
+/**
+ * A session at the desk, whose cookies and headers a test may read and change. Thread-safe.
+ *
+ * <p>{@link #open} and {@link Page#send} act like a browser: they follow redirects, and send the hidden fields of the page that was
+ * read. {@link #get} and {@link #post} send one request and return its response.
+ */
 public final class DeskClient {
 
-    private final HttpClient http = HttpClient.newBuilder()
-            .cookieHandler(new CookieManager())
-            .followRedirects(HttpClient.Redirect.NORMAL)
-            .build();
+    private static final String FORM = "application/x-www-form-urlencoded";
+    private static final int MAX_REDIRECTS = 5;
+
+    public final Map<String, String> cookies = new ConcurrentHashMap<>();
+    public final Map<String, String> headers = new ConcurrentHashMap<>(Map.of("Accept-Language", "en"));
     private final String address;
 
-    private String languages = "en";
+    /** {@code location}: empty unless it is a redirect. {@code body}: with HTML's entities resolved. */
+    public record Response(int status, String location, String body) {}
 
-    DeskClient(String address, String operator) {
-        this(address, operator, "en");
-    }
-
-    /** {@code languages}: as the header Accept-Language has them. */
-    DeskClient(String address, String operator, String languages) {
-        this(address);
-        this.languages = languages;
-        open("/desk/login").send("/desk/login", "name", operator, "password", DeskFixture.SECRET);
-    }
-
-    private DeskClient(String address) {
+    /** Not logged in. */
+    public DeskClient(String address) {
         this.address = address;
     }
 
-    /** Logged in with that password, in English. */
-    public static DeskClient logIn(String address, String operator, String password) {
-        DeskClient client = new DeskClient(address);
-        client.open("/desk/login").send("/desk/login", "name", operator, "password", password);
-        return client;
+    /** Not logged in. */
+    public DeskClient(DeskFixture desk) {
+        this(desk.address);
     }
 
-    /** Not logged in. */
-    static DeskClient stranger(String address, String languages) {
-        DeskClient client = new DeskClient(address);
-        client.languages = languages;
-        return client;
+    /** Logged in as an operator of {@link DeskFixture}. */
+    DeskClient(String address, String operator) {
+        this(address);
+        logIn(operator);
+    }
+
+    public static DeskClient of(Stack stack, Operator operator) {
+        return new DeskClient(stack.applicationUrl()).logIn(operator.name(), operator.secret());
+    }
+
+    /** {@code languages}: as the header Accept-Language has them. */
+    DeskClient speaking(String languages) {
+        headers.put("Accept-Language", languages);
+        return this;
+    }
+
+    /** Logs in as an operator of {@link DeskFixture}. */
+    public DeskClient logIn(String operator) {
+        return logIn(operator, DeskFixture.SECRET);
+    }
+
+    public DeskClient logIn(String operator, String password) {
+        open("/desk/login").send("/desk/login", "name", operator, "password", password);
+        return this;
     }
 
     /** A page as it was when it was read. */
@@ -110,9 +126,7 @@ public final class DeskClient {
                     .flatMap(field ->
                             field.getValue().stream().map(value -> field.getKey() + "=" + CurrentUser.encode(value)))
                     .collect(Collectors.joining("&"));
-            return call(HttpRequest.newBuilder(URI.create(address + action))
-                    .header("Content-Type", "application/x-www-form-urlencoded")
-                    .POST(HttpRequest.BodyPublishers.ofString(body)));
+            return follow(exchange(request(action).header("Content-Type", FORM).POST(BodyPublishers.ofString(body))));
         }
 
         /** As {@link #send}, with evidence and a reason. */
@@ -123,30 +137,65 @@ public final class DeskClient {
     }
 
     public Page open(String path) {
-        return call(HttpRequest.newBuilder(URI.create(address + path)));
+        return follow(exchange(request(path)));
     }
 
-    HttpResponse<String> download(String path) throws IOException, InterruptedException {
-        return http.send(
-                HttpRequest.newBuilder(URI.create(address + path)).build(), HttpResponse.BodyHandlers.ofString());
+    public Response get(String path) {
+        return send("GET", path, "text/plain", "");
     }
 
-    private Page call(HttpRequest.Builder request) {
-        try {
-            HttpResponse<String> response = http.send(
-                    request.header("Accept-Language", languages).build(), HttpResponse.BodyHandlers.ofString(UTF_8));
-            assertThat(response.statusCode()).as("%s", response.uri()).isLessThan(500);
-            // A template that fails late has sent its status already.
-            assertThat(response.body().strip())
-                    .as("%s", response.uri())
-                    .endsWith("</html>")
-                    .doesNotContain("??");
-            return new Page(response.body());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException(e);
+    /** Sends a form with a valid CSRF token. */
+    public Response post(String path, String form) {
+        return send("POST", path, FORM, form + "&_csrf=" + csrfToken());
+    }
+
+    String csrfToken() {
+        return Jsoup.parse(get("/desk/login").body())
+                .expectFirst("input[name=_csrf]")
+                .val();
+    }
+
+    Response send(String method, String path, String type, String body) {
+        HttpResponse<String> response =
+                exchange(request(path).header("Content-Type", type).method(method, BodyPublishers.ofString(body)));
+        return new Response(
+                response.statusCode(),
+                response.headers().firstValue("Location").orElse("").replace(address, ""),
+                HtmlUtils.htmlUnescape(response.body()));
+    }
+
+    HttpResponse<String> download(String path) {
+        return exchange(request(path));
+    }
+
+    private HttpRequest.Builder request(String path) {
+        return HttpRequest.newBuilder(URI.create(address + path));
+    }
+
+    private Page follow(HttpResponse<String> first) {
+        HttpResponse<String> response = first;
+        for (int redirects = 0; response.statusCode() / 100 == 3 && redirects < MAX_REDIRECTS; redirects++) {
+            String location = response.headers().firstValue("Location").orElseThrow();
+            response = exchange(HttpRequest.newBuilder(response.uri().resolve(location)));
         }
+        assertThat(response.statusCode()).as("%s", response.uri()).isLessThan(500);
+        // A template that fails late has sent its status already.
+        assertThat(response.body().strip())
+                .as("%s", response.uri())
+                .endsWith("</html>")
+                .doesNotContain("??");
+        return new Page(response.body());
+    }
+
+    private HttpResponse<String> exchange(HttpRequest.Builder request) {
+        request.header(
+                "Cookie", cookies.entrySet().stream().map(String::valueOf).collect(Collectors.joining("; ")));
+        headers.forEach(request::header);
+        HttpResponse<String> response = Http.exchange(request);
+        for (String header : response.headers().allValues("Set-Cookie")) {
+            String[] cookie = header.split(";", 2)[0].split("=", 2);
+            cookies.compute(cookie[0], (_, _) -> cookie[1].isEmpty() ? null : cookie[1]);
+        }
+        return response;
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.refundfence.app.startup.DatabaseStartup;
+import dev.refundfence.app.support.OperatorClient;
 import dev.refundfence.services.Folders;
 import dev.refundfence.services.Progress;
 import dev.refundfence.services.Stack;
@@ -40,7 +41,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.springframework.http.HttpHeaders;
 
 /**
  * The desk with a million refunds and 5,000 reviews, compared with 2,000 refunds and 10 reviews. Times depend on the machine, so they are
@@ -299,8 +299,7 @@ class DeskScaleIT {
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(stack.applicationUrl() + path));
         if (path.startsWith("/operator")) {
             var operator = stack.operators().first();
-            request.header(
-                    "Authorization", "Basic " + HttpHeaders.encodeBasicAuth(operator.name(), operator.secret(), null));
+            request.header("Authorization", OperatorClient.basic(operator.name(), operator.secret()));
         }
         return request;
     }

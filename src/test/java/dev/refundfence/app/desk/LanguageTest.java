@@ -33,7 +33,8 @@ class LanguageTest {
                 "zh-TW;q=0|en"
             })
     void browser_preference_selects_language(String accepted, String shown) {
-        assertThat(DeskClient.stranger(desk.address, accepted)
+        assertThat(new DeskClient(desk)
+                        .speaking(accepted)
                         .open("/desk/login")
                         .select("html")
                         .eachAttr("lang"))
@@ -42,7 +43,7 @@ class LanguageTest {
 
     @Test
     void operator_language_choice_overrides_browser() {
-        DeskClient browser = DeskClient.stranger(desk.address, "en");
+        DeskClient browser = new DeskClient(desk);
         String refund = desk.page("refund", desk.failed());
 
         DeskClient.Page login = browser.open(refund).send(CHOOSE, "language", "zh-Hant-TW");
@@ -58,7 +59,7 @@ class LanguageTest {
 
     @Test
     void english_text_on_a_chinese_page_is_marked_as_english() {
-        DeskClient ann = new DeskClient(desk.address, "ann", "zh-TW");
+        DeskClient ann = new DeskClient(desk).speaking("zh-TW").logIn("ann");
         DeskClient.Page form = ann.open(desk.page("refund", desk.failed()));
 
         assertThat(form.decide("/desk/decide", "").text()).contains("未能儲存。請選擇處理方式。");
@@ -72,7 +73,7 @@ class LanguageTest {
 
     @Test
     void access_denied_page_is_shown_in_users_language() {
-        DeskClient vera = new DeskClient(desk.address, "vera", "zh-TW");
+        DeskClient vera = new DeskClient(desk).speaking("zh-TW").logIn("vera");
 
         assertThat(vera.open("/desk/zone").send("/desk/decide").text()).contains("您的角色沒有這項權限");
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.desk.DeskClient.Page;
 import dev.refundfence.app.desk.refund.RefundViewModels;
+import dev.refundfence.app.support.OperatorClient;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.provider.Dispute;
@@ -21,9 +22,6 @@ import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.springframework.http.HttpMethod;
-import org.springframework.http.MediaType;
-import org.springframework.web.client.RestClient;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -193,15 +191,11 @@ class OperatorCommandsTest {
 
     /** A GET if {@code body} is null. */
     private JsonNode call(String operator, String path, Map<String, ?> body) {
-        RestClient.RequestBodySpec request = RestClient.create()
-                .method(body == null ? HttpMethod.GET : HttpMethod.POST)
-                .uri(desk.address + "/operator/v1" + path)
-                .headers(headers -> headers.setBasicAuth(operator, DeskFixture.SECRET));
-        if (body != null) {
-            request.contentType(MediaType.APPLICATION_JSON)
-                    .body(JsonMapper.shared().writeValueAsString(body));
-        }
-        return request.exchange((sent, response) -> JsonMapper.shared().readTree(response.getBody()));
+        var client = new OperatorClient(desk.address, OperatorClient.basic(operator, DeskFixture.SECRET));
+        return body == null
+                ? client.get(OperatorClient.ROOT + path).body()
+                : client.post(OperatorClient.ROOT + path, JsonMapper.shared().writeValueAsString(body))
+                        .body();
     }
 
     private final class Api implements Channel {

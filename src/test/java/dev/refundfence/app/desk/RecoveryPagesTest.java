@@ -1,14 +1,13 @@
 package dev.refundfence.app.desk;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.desk.DeskClient.Page;
 import dev.refundfence.app.recovery.RecoveryMonitor;
+import dev.refundfence.app.support.OperatorClient;
 import dev.refundfence.engine.recovery.Recovery;
 import dev.refundfence.engine.review.Reviews.OpenReview;
 import dev.refundfence.refund.RefundState;
-import java.util.Base64;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -98,9 +97,8 @@ class RecoveryPagesTest {
     @Test
     void operator_restricted_to_some_shops_sees_no_recovery_details() {
         setState("cause = 'result_missing', detail = 'refund shop/RMA-5 ended as succeeded'");
-        Visitor limited = new Visitor(desk).logIn("limited");
-        byte[] login = ("limited:" + DeskFixture.SECRET).getBytes(UTF_8);
-        limited.headers.put("Authorization", "Basic " + Base64.getEncoder().encodeToString(login));
+        DeskClient limited = new DeskClient(desk).logIn("limited");
+        limited.headers.put("Authorization", OperatorClient.basic("limited", DeskFixture.SECRET));
 
         assertThat(limited.get("/desk").body()).contains(BANNER).doesNotContain("RMA-5");
         assertThat(limited.get("/operator/v1/recovery").body())
@@ -114,7 +112,7 @@ class RecoveryPagesTest {
         long refund = desk.store.inReview(desk.store.payment()).jobId();
         setState("cause = 'operator'");
 
-        Visitor.Response response = new Visitor(desk)
+        DeskClient.Response response = new DeskClient(desk)
                 .logIn("ann")
                 .post(
                         "/desk/many/decide",
@@ -139,9 +137,9 @@ class RecoveryPagesTest {
                 .line("ticket-1", desk.store.payment(), "#1001", "jane@example.com")
                 .start();
         setState("cause = 'operator'");
-        Visitor ann = new Visitor(desk).logIn("ann");
+        DeskClient ann = new DeskClient(desk).logIn("ann");
 
-        Visitor.Response response = ann.post("/desk/batch/line/withdraw", "id=" + batch + "&line=1&reason=voucher");
+        DeskClient.Response response = ann.post("/desk/batch/line/withdraw", "id=" + batch + "&line=1&reason=voucher");
 
         assertThat(response.status()).isEqualTo(503);
         assertThat(response.body()).contains("This change was not saved");

@@ -1,11 +1,12 @@
 package dev.refundfence.app.desk;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.refundfence.app.batch.BreakingDownload;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
+import java.io.UncheckedIOException;
 import java.net.http.HttpResponse;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -49,6 +50,7 @@ class TruncatedDownloadTest {
         assertThat(early.statusCode()).isEqualTo(status);
         assertThat(early.headers().firstValue("Content-Disposition")).isEmpty();
         assertThat(early.body()).contains(atDesk ? "</html>" : "\"code\"");
-        assertThatIOException().isThrownBy(() -> desk.as("ann").download(download + 100_000));
+        assertThatExceptionOfType(UncheckedIOException.class)
+                .isThrownBy(() -> desk.as("ann").download(download + 100_000));
     }
 }

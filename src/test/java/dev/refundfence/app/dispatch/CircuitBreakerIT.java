@@ -2,9 +2,9 @@ package dev.refundfence.app.dispatch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.app.support.DeclineFixture;
 import dev.refundfence.app.support.EndToEndTest;
 import dev.refundfence.app.support.Purchase;
+import dev.refundfence.app.support.SharedStack;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.dispatch.ProviderControls;
 import dev.refundfence.engine.dispatch.UnansweredSends;
@@ -46,7 +46,7 @@ class CircuitBreakerIT {
 
         later.forEach(purchase -> purchase.ask("refund", 3_000));
 
-        assertThat(DeclineFixture.desk().open("/desk/providers").text()).contains(NOTICE, "Not responding");
+        assertThat(SharedStack.desk().open("/desk/providers").text()).contains(NOTICE, "Not responding");
         assertThat(later)
                 .allSatisfy(purchase -> assertThat(purchase.attempts("refund")).isEmpty());
 
@@ -54,10 +54,10 @@ class CircuitBreakerIT {
 
         later.forEach(purchase -> assertThat(purchase.awaitDecision("refund")).isEqualTo("succeeded"));
         Stream.concat(unanswered.stream(), later.stream()).forEach(purchase -> purchase.assertPaidOnce(3_000));
-        assertThat(DeclineFixture.desk().open("/desk/providers").text()).doesNotContain(NOTICE);
+        assertThat(SharedStack.desk().open("/desk/providers").text()).doesNotContain(NOTICE);
 
         setAtMollie("slowed_until = UTC_TIMESTAMP(6) + INTERVAL 1 HOUR");
-        assertThat(DeclineFixture.desk().open("/desk/providers").text()).contains("from 100 to 0.25 calls per second");
+        assertThat(SharedStack.desk().open("/desk/providers").text()).contains("from 100 to 0.25 calls per second");
     }
 
     private static List<Purchase> purchases(int count) {

@@ -1,13 +1,12 @@
 package dev.refundfence.app.dispatch;
 
-import static dev.refundfence.app.support.DeclineFixture.CALLER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.desk.DeskClient;
-import dev.refundfence.app.intake.IntakeClient.Response;
-import dev.refundfence.app.support.DeclineFixture;
 import dev.refundfence.app.support.EndToEndTest;
+import dev.refundfence.app.support.Http.Response;
 import dev.refundfence.app.support.OperatorProbe;
+import dev.refundfence.app.support.PaymentScene;
 import dev.refundfence.app.support.SharedStack;
 import dev.refundfence.app.support.Shop;
 import java.util.List;
@@ -23,6 +22,8 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class LowBalanceIT {
 
+    private static final String CALLER = "rejections";
+
     private static final String WAITS = "manual_review insufficient_balance";
     private static final String FOR_SUPPORT = "once funds are available at our payment provider";
 
@@ -35,22 +36,22 @@ class LowBalanceIT {
 
     @BeforeAll
     static void logIn() {
-        desk = DeclineFixture.desk();
+        desk = SharedStack.desk();
     }
 
     @Test
-    void declined_refunds_are_resent_after_our_adyen_balance_is_topped_up() throws InterruptedException {
-        List<DeclineFixture> tickets = IntStream.rangeClosed(1, 8)
-                .mapToObj(number -> DeclineFixture.at(SHOP, "adyen", "ticket-" + number, 4_500))
+    void declined_refunds_are_resent_after_our_adyen_balance_is_topped_up() {
+        List<PaymentScene> tickets = IntStream.rangeClosed(1, 8)
+                .mapToObj(number -> PaymentScene.at(SHOP, "adyen", "ticket-" + number, 4_500))
                 .toList();
-        List<DeclineFixture> rest = tickets.subList(3, 8);
+        List<PaymentScene> rest = tickets.subList(3, 8);
         rest.forEach(ticket -> ticket.fake().simulateLowBalance(ticket.id()));
-        tickets.forEach(DeclineFixture::ask);
-        for (DeclineFixture ticket : tickets) {
+        tickets.forEach(PaymentScene::ask);
+        for (PaymentScene ticket : tickets) {
             ticket.deliverEvent(1);
         }
 
-        assertThat(rest).extracting(DeclineFixture::awaitDecision).containsOnly(WAITS);
+        assertThat(rest).extracting(PaymentScene::awaitDecision).containsOnly(WAITS);
         assertThat(desk.open("/desk").text())
                 .contains("Our balance at Adyen is too low", "5 refunds are waiting for €225.00");
         assertThat(OPERATORS.get("/low-balances").body().required("items"))
@@ -60,20 +61,20 @@ class LowBalanceIT {
                 .contains(List.of("adyen", "EUR", "5", "22500"));
 
         // Longer than Adyen keeps a key, and than a refund may be pending.
-        rest.forEach(ticket -> ticket.age("8 DAY"));
+        rest.forEach(ticket -> ticket.backdateCalls("8 DAY"));
         rest.forEach(ticket -> ticket.fake().topUp(ticket.id()));
         assertThat(desk.open("/desk/providers")
                         .send("/desk/providers/topped-up", "provider", "adyen", "reason", "transfer 7")
                         .text())
                 .contains("The waiting refunds are being sent to Adyen");
 
-        for (DeclineFixture ticket : rest) {
+        for (PaymentScene ticket : rest) {
             // Adyen repeats its rejection of the first refund while the second is under way.
             SHOP.await("a second refund", ticket.name(), () -> ticket.events().size() == 2);
             ticket.deliver(ticket.events().getFirst().replaceFirst("\"eventDate\":\"2", "\"eventDate\":\"3"));
             ticket.deliverEvent(2);
         }
-        for (DeclineFixture ticket : tickets) {
+        for (PaymentScene ticket : tickets) {
             SHOP.awaitState(ticket.name(), "succeeded");
             assertThat(ticket.moved()).containsExactly(4_500L);
         }
@@ -85,9 +86,9 @@ class LowBalanceIT {
 
     @Test
     void refund_queued_by_mollie_for_low_balance_needs_no_operator() {
-        DeclineFixture scene = unfunded("mollie", "queued", 5_000);
+        PaymentScene scene = unfunded("mollie", "queued", 5_000);
         SHOP.awaitAttempt(scene.name(), "reconcile pending");
-        scene.age("5 DAY");
+        scene.backdateCalls("5 DAY");
 
         assertThat(scene.page(desk)).contains("Our provider balance is too low", FOR_SUPPORT);
         assertThat(desk.open("/desk").text())
@@ -102,12 +103,12 @@ class LowBalanceIT {
 
     @Test
     void topping_up_our_stripe_balance_resends_declined_refunds_but_not_pending_ones() {
-        DeclineFixture rejected = unfunded("stripe", "rejected", 1_000);
-        DeclineFixture failed = acceptedByStripe("failed");
-        DeclineFixture queued = acceptedByStripe("pending");
+        PaymentScene rejected = unfunded("stripe", "rejected", 1_000);
+        PaymentScene failed = acceptedByStripe("failed");
+        PaymentScene queued = acceptedByStripe("pending");
 
         assertThat(List.of(rejected, failed))
-                .extracting(DeclineFixture::awaitDecision)
+                .extracting(PaymentScene::awaitDecision)
                 .containsOnly(WAITS);
         SHOP.awaitAttempt(queued.name(), "reconcile pending");
         assertThat(queued.page(desk)).contains(FOR_SUPPORT);
@@ -121,14 +122,14 @@ class LowBalanceIT {
         SHOP.awaitState(queued.name(), "succeeded");
 
         assertThat(List.of(rejected, failed, queued))
-                .extracting(DeclineFixture::moved)
+                .extracting(PaymentScene::moved)
                 .containsOnly(List.of(1_000L));
         assertThat(SHOP.attempts(queued.name())).containsOnlyOnce("send pending");
     }
 
     @Test
     void declined_refunds_are_resent_after_our_paypal_balance_is_topped_up() {
-        DeclineFixture scene = unfunded("paypal", "at-paypal", 3_000);
+        PaymentScene scene = unfunded("paypal", "at-paypal", 3_000);
         assertThat(scene.awaitDecision()).isEqualTo(WAITS);
 
         scene.fake().topUp(scene.id());
@@ -138,15 +139,15 @@ class LowBalanceIT {
         assertThat(scene.moved()).containsExactly(3_000L);
     }
 
-    private static DeclineFixture unfunded(String provider, String name, long minor) {
-        DeclineFixture scene = DeclineFixture.at(SHOP, provider, name, minor);
+    private static PaymentScene unfunded(String provider, String name, long minor) {
+        PaymentScene scene = PaymentScene.at(SHOP, provider, name, minor);
         scene.fake().simulateLowBalance(scene.id());
         scene.ask();
         return scene;
     }
 
-    private static DeclineFixture acceptedByStripe(String status) {
-        DeclineFixture scene = DeclineFixture.at(SHOP, "stripe", "stripe-" + status, 1_000);
+    private static PaymentScene acceptedByStripe(String status) {
+        PaymentScene scene = PaymentScene.at(SHOP, "stripe", "stripe-" + status, 1_000);
         SharedStack.STRIPE.setInitialStatus(scene.id(), status);
         SharedStack.STRIPE.setRefundReason(scene.id(), "insufficient_funds");
         scene.ask();
@@ -154,10 +155,7 @@ class LowBalanceIT {
     }
 
     private static void toppedUp(String provider) {
-        Response sent = OPERATORS.post(
-                SharedStack.STACK.operators().first(),
-                "/low-balances/" + provider + "/topped-up",
-                "{\"reason\":\"transfer 7\"}");
+        Response sent = OPERATORS.post("/low-balances/" + provider + "/topped-up", "{\"reason\":\"transfer 7\"}");
         assertThat(sent.body().findValuesAsString("provider")).contains(provider);
     }
 }

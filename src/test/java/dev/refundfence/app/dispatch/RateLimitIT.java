@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.intake.IntakeClient;
 import dev.refundfence.app.startup.DatabaseStartup;
+import dev.refundfence.app.support.Http;
 import dev.refundfence.app.support.Invariants;
 import dev.refundfence.app.support.LedgerRecord;
 import dev.refundfence.app.support.Shop;
@@ -75,8 +76,7 @@ class RateLimitIT {
             shop.capture(payment(name, first), refundsPerPayment, "TWD");
         }
         List<IntakeClient> apis = instances.stream()
-                .map(instance -> new IntakeClient(
-                        instance.url(), stack.caller().caller(), stack.caller().secret()))
+                .map(instance -> IntakeClient.of(stack).at(instance))
                 .toList();
         try (ExecutorService callers = Executors.newFixedThreadPool(CALLERS)) {
             IntStream.range(0, refunds)
@@ -88,7 +88,7 @@ class RateLimitIT {
     /** Repeats after any 429 and 503, as the API tells callers to. Hundreds of requests wait for the lock of one payment. */
     private void request(IntakeClient api, String name, int number) {
         for (int tries = 0; tries < MOST_TRIES; tries++) {
-            IntakeClient.Response response = api.refund(name + "-" + number, payment(name, number), 1);
+            Http.Response response = api.refund(name + "-" + number, payment(name, number), 1);
             if (response.status() != 429 && response.status() != 503) {
                 return;
             }

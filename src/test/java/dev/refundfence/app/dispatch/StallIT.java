@@ -8,7 +8,6 @@ import dev.refundfence.app.support.DeskBrowser;
 import dev.refundfence.app.support.DeskScene;
 import dev.refundfence.app.support.EndToEndTest;
 import dev.refundfence.app.support.Metrics;
-import dev.refundfence.app.support.SharedStack;
 import dev.refundfence.services.Waits;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -32,7 +31,7 @@ class StallIT {
         DeskBrowser.assumeInstalled();
         try (DeskScene scene = new DeskScene(CALLER);
                 DeskBrowser ann = scene.ann()) {
-            var caller = new IntakeClient(scene.stack.applicationUrl(), CALLER, SharedStack.SECRET + CALLER);
+            var caller = IntakeClient.of(scene.stack, CALLER);
             Metrics metrics = Metrics.of(scene.stack);
             scene.shop.allowSends(false);
             try {

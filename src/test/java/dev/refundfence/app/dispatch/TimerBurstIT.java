@@ -241,8 +241,7 @@ class TimerBurstIT {
     }
 
     private void requestOverHttp(String payment) {
-        var client = new IntakeClient(
-                stack.applicationUrl(), stack.caller().caller(), stack.caller().secret());
+        var client = IntakeClient.of(stack);
         String body = IntakeClient.refundBody(payment, AMOUNT.minor(), AMOUNT.currency());
         assertThat(client.post("/v1/refunds", payment, body).status()).isEqualTo(201);
     }

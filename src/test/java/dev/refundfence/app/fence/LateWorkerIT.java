@@ -44,8 +44,7 @@ class LateWorkerIT {
     @AutoClose
     private static final Shop SHOP = Shop.at(SharedStack.STACK, StackCaller.NAME);
 
-    @AutoClose
-    private static final RefundProbe PROBE = new RefundProbe(SharedStack.STACK);
+    private static final RefundProbe PROBE = new RefundProbe(SHOP);
 
     @Autowired
     private RefundIntake intake;

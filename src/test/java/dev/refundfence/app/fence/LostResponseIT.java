@@ -117,7 +117,7 @@ class LostResponseIT {
         shop.ledger().inject("lean-1", "webhook_never");
         shop.awaitNoDueWork();
 
-        new IntakeClient(stack.applicationUrl(), CALLER, SharedStack.SECRET + CALLER).refund("lean-1", "pay-lean", 100);
+        IntakeClient.of(stack, CALLER).refund("lean-1", "pay-lean", 100);
         shop.awaitState("lean-1", "succeeded");
 
         HistoryEvent start = shop.temporal
@@ -215,8 +215,7 @@ class LostResponseIT {
     @Test
     void concurrent_http_and_workflow_requests_create_one_refund() throws Exception {
         String caller = stack.caller().caller();
-        IntakeClient http =
-                new IntakeClient(stack.applicationUrl(), caller, stack.caller().secret());
+        IntakeClient http = IntakeClient.of(stack);
         try (Shop both = Shop.at(stack, caller)) {
             both.capture("pay-both", 900, "TWD");
             NewRefund request = new NewRefund("both-1", "pay-both", new Money(400, "TWD"));

@@ -2,7 +2,8 @@ package dev.refundfence.app.intake;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.app.intake.IntakeClient.Response;
+import dev.refundfence.app.support.Http;
+import dev.refundfence.app.support.Http.Response;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.util.List;
@@ -24,8 +25,8 @@ class BatchUploadTest {
     void repeated_upload_of_large_file_creates_one_batch() {
         String large = file + ("k".repeat(128) + ",p,5,EUR\n").repeat(600);
 
-        Response first = IntakeClient.send(upload(large));
-        Response again = IntakeClient.send(upload(large));
+        Response first = Http.send(upload(large));
+        Response again = Http.send(upload(large));
 
         assertThat(first.brief() + ", " + again.brief()).isEqualTo("201 checking, 200 checking");
         assertThat(again.text("id") + " " + again.text("lines")).isEqualTo(first.text("id") + " 601");
@@ -38,24 +39,22 @@ class BatchUploadTest {
         String path = "/v1/batches?name=" + name + "&payment_id_column=Order&currency=EUR";
         String export = "Order\n" + name + "\n";
 
-        Response first = IntakeClient.send(upload(path + "&amount=4.50&occasion=Show+7", export));
-        Response again = IntakeClient.send(upload(path + "&amount=4.50&occasion=show7", export));
-        Response corrected = IntakeClient.send(upload(path + "&amount=45.00&occasion=show7", export));
+        Response first = Http.send(upload(path + "&amount=4.50&occasion=Show+7", export));
+        Response again = Http.send(upload(path + "&amount=4.50&occasion=show7", export));
+        Response corrected = Http.send(upload(path + "&amount=45.00&occasion=show7", export));
 
         assertThat(List.of(first.brief(), again.brief(), corrected.brief()))
                 .containsExactly("201 checking", "200 checking", "201 checking");
-        assertThat(IntakeClient.send(upload(path + "&amount=all", export)).brief())
-                .isEqualTo("422 mapping_invalid");
-        assertThat(IntakeClient.send(upload(path + "&amount%5B0%5D=all", export))
-                        .brief())
+        assertThat(Http.send(upload(path + "&amount=all", export)).brief()).isEqualTo("422 mapping_invalid");
+        assertThat(Http.send(upload(path + "&amount%5B0%5D=all", export)).brief())
                 .isEqualTo("400 parameter_invalid");
         assertThat(stored()).isEqualTo(2);
     }
 
     @Test
     void unsigned_upload_is_not_stored() {
-        Response changed = IntakeClient.send(upload(file).POST(BodyPublishers.ofString(file.replace(",5,", ",500,"))));
-        Response added = IntakeClient.send(upload("").POST(BodyPublishers.ofString(file)));
+        Response changed = Http.send(upload(file).POST(BodyPublishers.ofString(file.replace(",5,", ",500,"))));
+        Response added = Http.send(upload("").POST(BodyPublishers.ofString(file)));
 
         assertThat(List.of(changed.brief(), added.brief())).containsOnly("401 signature_invalid");
         assertThat(stored()).isZero();
@@ -64,18 +63,18 @@ class BatchUploadTest {
     @Test
     void replayed_signed_upload_is_rejected() {
         HttpRequest.Builder request = upload(file);
-        IntakeClient.send(request);
+        Http.send(request);
 
-        assertThat(IntakeClient.send(request).brief()).isEqualTo("401 replayed_request");
+        assertThat(Http.send(request).brief()).isEqualTo("401 replayed_request");
     }
 
     @Test
     void damaged_file_is_rejected_with_line_number() {
-        Response cutOff = IntakeClient.send(upload(file + "k,p,5,EUR\n".repeat(600) + "l,p"));
+        Response cutOff = Http.send(upload(file + "k,p,5,EUR\n".repeat(600) + "l,p"));
 
         assertThat(cutOff.brief()).isEqualTo("422 line_malformed");
         assertThat(cutOff.text("detail")).contains("line 603");
-        assertThat(IntakeClient.send(upload("")).brief()).isEqualTo("422 file_unreadable");
+        assertThat(Http.send(upload("")).brief()).isEqualTo("422 file_unreadable");
         assertThat(shop.post("/v1/batches?name=" + name, null, file).brief()).isEqualTo("415 media_type_unsupported");
         assertThat(stored()).isZero();
     }
@@ -83,7 +82,7 @@ class BatchUploadTest {
     @ParameterizedTest
     @ValueSource(strings = {"\"repeats\"", "\"may_be_paid\",\"\"", "null"})
     void request_to_start_a_batch_is_rejected_if_it_names_an_unknown_warning(String kinds) {
-        String path = "/v1/batches/" + IntakeClient.send(upload(file)).text("id");
+        String path = "/v1/batches/" + Http.send(upload(file)).text("id");
 
         Response response = shop.post(path + "/start", null, "{\"digest\":\"x\",\"confirm\":[" + kinds + "]}");
 
@@ -94,7 +93,7 @@ class BatchUploadTest {
 
     @Test
     void other_caller_cannot_read_or_change_batch() {
-        String path = "/v1/batches/" + IntakeClient.send(upload(file)).text("id");
+        String path = "/v1/batches/" + Http.send(upload(file)).text("id");
         IntakeClient other = fixture.as(IntakeFixture.OTHER);
 
         assertThat(List.of(

@@ -2,11 +2,11 @@ package dev.refundfence.app.intake;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.app.intake.IntakeClient.Response;
+import dev.refundfence.app.support.Http;
+import dev.refundfence.app.support.Http.Response;
 import dev.refundfence.services.Folders;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
@@ -81,7 +81,7 @@ class CallersDocumentTest {
     void every_endpoint_rejects_unknown_query_parameter() {
         assertThat(served()).allSatisfy(call -> {
             String[] parts = call.replaceAll("[{}]", "").split(" ");
-            Response response = IntakeClient.send(fixture.as(IntakeFixture.SHOP)
+            Response response = Http.send(fixture.as(IntakeFixture.SHOP)
                     .signed(parts[0], parts[1] + "?dry_run", null, parts[0].equals("GET") ? "" : "{}")
                     .setHeader("Content-Type", call.equals("POST /v1/batches") ? "text/csv" : "application/json"));
 
@@ -92,17 +92,13 @@ class CallersDocumentTest {
 
     @Test
     void cors_preflight_request_is_denied() throws Exception {
-        HttpRequest preflight = HttpRequest.newBuilder(
+        HttpRequest.Builder preflight = HttpRequest.newBuilder(
                         URI.create(fixture.as(IntakeFixture.SHOP).url() + "/v1/refunds"))
                 .method("OPTIONS", HttpRequest.BodyPublishers.noBody())
-                .headers("Origin", "http://elsewhere", "Access-Control-Request-Method", "GET")
-                .build();
-        try (HttpClient client = HttpClient.newHttpClient()) {
-            HttpResponse<Void> response = client.send(preflight, HttpResponse.BodyHandlers.discarding());
-            assertThat(response.statusCode()).isLessThan(500);
-            assertThat(response.headers().firstValue("Access-Control-Allow-Origin"))
-                    .isEmpty();
-        }
+                .headers("Origin", "http://elsewhere", "Access-Control-Request-Method", "GET");
+        HttpResponse<String> response = Http.exchange(preflight);
+        assertThat(response.statusCode()).isLessThan(500);
+        assertThat(response.headers().firstValue("Access-Control-Allow-Origin")).isEmpty();
     }
 
     private static List<String> served() {

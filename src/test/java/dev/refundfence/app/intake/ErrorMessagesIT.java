@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.refundfence.app.desk.DeskClient;
-import dev.refundfence.app.intake.IntakeClient.Response;
 import dev.refundfence.app.support.EndToEndTest;
+import dev.refundfence.app.support.Http.Response;
 import dev.refundfence.app.support.Purchase;
 import dev.refundfence.app.support.SharedStack;
 import dev.refundfence.app.support.Shop;
@@ -43,7 +43,7 @@ class ErrorMessagesIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"stripe", "adyen", "paypal", "mollie"})
-    void error_shows_refundable_balance_when_refund_is_too_large(String provider) throws InterruptedException {
+    void error_shows_refundable_balance_when_refund_is_too_large(String provider) {
         Purchase order = Purchase.at(provider, 6_200);
 
         Response rejected = order.request("too-much", 6_201);
@@ -77,8 +77,7 @@ class ErrorMessagesIT {
     void desk_error_shows_refundable_balance() {
         Purchase order = Purchase.at("stripe", 6_200);
         order.request("too-much", 6_201);
-        DeskClient desk =
-                DeskClient.logIn(STACK.applicationUrl(), SharedStack.REVIEWER.name(), SharedStack.REVIEWER.secret());
+        DeskClient desk = DeskClient.of(STACK, SharedStack.REVIEWER);
         String payment = "?caller=" + Purchase.CALLER + "&id=" + order.id();
         String key = desk.open("/desk/payment" + payment)
                 .select("form[action$=/refund] input[name=key]")
@@ -108,25 +107,24 @@ class ErrorMessagesIT {
 
     @ParameterizedTest
     @CsvSource({"stripe, BGN, 440001", "adyen, HRK, 440002", "paypal, ANG, 440003", "mollie, BGN, 440004"})
-    void payment_in_discontinued_currency_can_be_refunded(String provider, String currency, long number)
-            throws InterruptedException {
-        var order = new Purchase(provider, Purchase.fake(provider).paymentId(number));
+    void payment_in_discontinued_currency_can_be_refunded(String provider, String currency, long number) {
+        var order = new Purchase(provider, SharedStack.fake(provider).paymentId(number));
         order.fake().capture(order.id(), 10_000, currency);
 
         Response registered = register(order.id(), provider, order.id(), currency);
         assertThat(registered.status()).as("%s", registered.body()).isEqualTo(201);
-        API.post("/v1/refunds", order.key("warranty"), IntakeClient.refundBody(order.id(), 4_550, currency));
+        API.refund(order.key("warranty"), order.id(), 4_550, currency);
 
         awaitPaid(order, "warranty", 4_550);
     }
 
     @Test
-    void lower_case_currency_is_accepted() throws InterruptedException {
+    void lower_case_currency_is_accepted() {
         Purchase order = Purchase.unregisteredAt("stripe");
 
         Response registered = register(order.id(), "stripe", order.id(), "eur");
         assertThat(registered.status()).as("%s", registered.body()).isEqualTo(201);
-        API.post("/v1/refunds", order.key("lower"), IntakeClient.refundBody(order.id(), 1_500, "eur"));
+        API.refund(order.key("lower"), order.id(), 1_500, "eur");
 
         awaitPaid(order, "lower", 1_500);
         assertThat(order.request("lower", 1_500).status()).isEqualTo(200);
@@ -136,7 +134,7 @@ class ErrorMessagesIT {
     void error_suggests_the_correct_payment_id_but_hides_it_from_other_shops() {
         Purchase order = Purchase.unregisteredAt("stripe");
         register("order-own-id", "stripe", order.id(), "EUR");
-        var other = new IntakeClient(STACK.applicationUrl(), "cases", SharedStack.SECRET + "cases");
+        var other = IntakeClient.of(STACK, "cases");
 
         Response rejected = order.request("by-providers-id", 1_500);
 
@@ -200,12 +198,10 @@ class ErrorMessagesIT {
     }
 
     private static Response register(String paymentId, String provider, String providersId, String currency) {
-        String body = """
-                {"provider":"%s","provider_payment_id":"%s","captured_minor":10000,"currency":"%s"}""";
-        return API.put("/v1/payments/" + paymentId, body.formatted(provider, providersId, currency));
+        return API.register(paymentId, provider, providersId, 10_000, currency);
     }
 
-    private static void awaitPaid(Purchase order, String refund, long minor) throws InterruptedException {
+    private static void awaitPaid(Purchase order, String refund, long minor) {
         order.await("the refund at the provider", () -> order.paid() > 0);
         if (order.provider().equals("adyen")) {
             order.deliver(order.lastEvent());

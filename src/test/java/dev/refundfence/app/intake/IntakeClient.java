@@ -1,46 +1,44 @@
 package dev.refundfence.app.intake;
 
+import dev.refundfence.app.support.Http;
+import dev.refundfence.app.support.Http.Response;
+import dev.refundfence.app.support.SharedStack;
+import dev.refundfence.services.Instance;
+import dev.refundfence.services.Stack;
 import dev.refundfence.signature.Signable;
 import dev.refundfence.signature.Signer;
 import dev.refundfence.signature.SigningSecret;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Supplier;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /** A caller's HTTP client. It signs each request. */
 public record IntakeClient(String url, String caller, String secret) {
 
-    private static final HttpClient HTTP =
-            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    /** The stack's own caller. */
+    public static IntakeClient of(Stack stack) {
+        return of(stack, stack.caller().caller());
+    }
 
-    /** An HTTP response. */
-    public record Response(int status, JsonNode body, HttpResponse<String> raw) {
+    /** The stack's own caller, or one of the others that {@link SharedStack} has. */
+    public static IntakeClient of(Stack stack, String caller) {
+        String secret = caller.equals(stack.caller().caller()) ? stack.caller().secret() : SharedStack.SECRET + caller;
+        return new IntakeClient(stack.applicationUrl(), caller, secret);
+    }
 
-        /** {@code 409 in_progress}, or {@code 201 ready}. */
-        public String brief() {
-            return status + " " + text(body.has("code") ? "code" : "state");
-        }
-
-        public String location() {
-            return raw.headers().firstValue("Location").orElseThrow();
-        }
-
-        public String text(String field) {
-            return body.path(field).asString("");
-        }
+    /** The same caller at another instance. */
+    public IntakeClient at(Instance instance) {
+        return new IntakeClient(instance.url(), caller, secret);
     }
 
     public Response refund(String key, String payment, long minor) {
-        return post("/v1/refunds", key, refundBody(payment, minor, "TWD"));
+        return refund(key, payment, minor, "TWD");
+    }
+
+    public Response refund(String key, String payment, long minor, String currency) {
+        return post("/v1/refunds", key, refundBody(payment, minor, currency));
     }
 
     /** Retries up to three times while all connections are in use, or the caller's share of them. Any other 503 is returned. */
@@ -67,20 +65,37 @@ public record IntakeClient(String url, String caller, String secret) {
     }
 
     static String paymentBody(String at, long minor) {
-        return "{\"provider\":\"ledger\",\"provider_payment_id\":\"%s\",\"captured_minor\":%d,\"currency\":\"TWD\"}"
-                .formatted(at, minor);
+        return paymentBody("ledger", at, minor, "TWD");
+    }
+
+    private static String paymentBody(String provider, String at, long minor, String currency) {
+        return """
+        {"provider":"%s","provider_payment_id":"%s","captured_minor":%d,"currency":"%s"}""".formatted(provider, at, minor, currency);
+    }
+
+    /** Registers a payment. {@code at} is its id at the provider. */
+    public Response register(String payment, String provider, String at, long minor, String currency) {
+        return put("/v1/payments/" + payment, paymentBody(provider, at, minor, currency));
+    }
+
+    public Response markDisputed(String payment, boolean disputed) {
+        return post("/v1/payments/" + payment + "/dispute", null, "{\"disputed\":" + disputed + "}");
+    }
+
+    public Response upload(String path, String csv) {
+        return Http.send(signed("POST", path, null, csv).setHeader("Content-Type", "text/csv"));
     }
 
     public Response get(String path) {
-        return send(signed("GET", path, null, ""));
+        return Http.send(signed("GET", path, null, ""));
     }
 
     public Response put(String path, String body) {
-        return send(signed("PUT", path, null, body));
+        return Http.send(signed("PUT", path, null, body));
     }
 
     public Response post(String path, String key, String body) {
-        return send(signed("POST", path, key, body));
+        return Http.send(signed("POST", path, key, body));
     }
 
     /** A request that the test may tamper with. {@code key}: null for none; {@code body}: empty for none. */
@@ -95,17 +110,5 @@ public record IntakeClient(String url, String caller, String secret) {
             request.header("Content-Type", "application/json");
         }
         return key == null ? request : request.header("Idempotency-Key", key);
-    }
-
-    public static Response send(HttpRequest.Builder request) {
-        try {
-            HttpResponse<String> answer = HTTP.send(request.build(), BodyHandlers.ofString());
-            String text = answer.body().isEmpty() ? "{}" : answer.body();
-            return new Response(answer.statusCode(), JsonMapper.shared().readTree(text), answer);
-        } catch (IOException broken) {
-            throw new UncheckedIOException(broken);
-        } catch (InterruptedException stopped) {
-            throw new IllegalStateException(stopped);
-        }
     }
 }

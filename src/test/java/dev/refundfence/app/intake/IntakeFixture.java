@@ -7,6 +7,7 @@ import dev.refundfence.app.limits.RequestPools;
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.app.startup.DatabaseProblems;
 import dev.refundfence.app.startup.StoreConfiguration;
+import dev.refundfence.app.support.Http;
 import dev.refundfence.engine.Engine;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.db.DatabaseLogin;
@@ -123,7 +124,7 @@ final class IntakeFixture implements AutoCloseable {
     }
 
     /** Makes a request during which the database fails: after acceptance has decided, and before the response. */
-    IntakeClient.Response losingDatabase(Supplier<IntakeClient.Response> request) {
+    Http.Response losingDatabase(Supplier<Http.Response> request) {
         losesDatabase = true;
         try {
             return request.get();

@@ -2,6 +2,7 @@ package dev.refundfence.app.intake;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.app.support.Http;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -67,7 +68,7 @@ class IntakeRaceTest {
     void identical_concurrent_requests_create_one_refund() {
         shop.pay("one", 100);
 
-        Supplier<IntakeClient.Response> request = () -> shop.refund("one", "one", 60);
+        Supplier<Http.Response> request = () -> shop.refund("one", "one", 60);
         Map<String, Long> answers =
                 atOnce(50, n -> () -> IntakeClient.despiteOverload(request).brief());
 

@@ -3,7 +3,8 @@ package dev.refundfence.app.intake;
 import static dev.refundfence.engine.dispatch.RateLimiter.UNLIMITED;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.app.intake.IntakeClient.Response;
+import dev.refundfence.app.support.Http;
+import dev.refundfence.app.support.Http.Response;
 import dev.refundfence.core.Caller;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.core.OperationKey;
@@ -164,11 +165,11 @@ class IntakeTest {
     @Test
     void refunds_are_held_until_dispute_closes() {
         shop.pay(pay, 100);
-        shop.post("/v1/payments/" + pay + "/dispute", null, "{\"disputed\":true}");
+        shop.markDisputed(pay, true);
         assertThat(shop.refund(name + "-a", pay, 60).text("pending_reason"))
                 .startsWith("held: the payment is disputed");
 
-        Response over = shop.post("/v1/payments/" + pay + "/dispute", null, "{\"disputed\":false}");
+        Response over = shop.markDisputed(pay, false);
 
         assertThat(over.body().path("disputed").asBoolean()).isFalse();
         assertThat(shop.refund(name + "-a", pay, 60).text("pending_reason")).isEmpty();
@@ -264,9 +265,7 @@ class IntakeTest {
                 .isFalse();
         assertThat(shop.get("/v1/refunds/" + name).brief()).isEqualTo("200 ready");
         assertThat(other.get("/v1/payments/" + pay).brief()).isEqualTo("404 not_found");
-        assertThat(other.post("/v1/payments/" + pay + "/dispute", null, "{\"disputed\":true}")
-                        .brief())
-                .isEqualTo("404 not_found");
+        assertThat(other.markDisputed(pay, true).brief()).isEqualTo("404 not_found");
         assertThat(other.get("/v1/refunds?payment_id=" + pay).body().path("items"))
                 .isEmpty();
     }
@@ -449,8 +448,8 @@ class IntakeTest {
     void replayed_get_request_is_rejected_without_database_write() {
         HttpRequest.Builder request = shop.signed("GET", "/v1/refunds/" + name, null, "");
 
-        assertThat(IntakeClient.send(request).brief()).isEqualTo("404 not_found");
-        assertThat(IntakeClient.send(request).brief()).isEqualTo("401 replayed_request");
+        assertThat(Http.send(request).brief()).isEqualTo("404 not_found");
+        assertThat(Http.send(request).brief()).isEqualTo("401 replayed_request");
         assertThat(fixture.count("SELECT COUNT(*) FROM request_nonces WHERE path = '/v1/refunds/" + name + "'"))
                 .isZero();
     }
@@ -465,8 +464,8 @@ class IntakeTest {
         HttpRequest.Builder request =
                 shop.signed("POST", path, name, body).setHeader("Content-Type", "application/json");
 
-        assertThat(IntakeClient.send(request).brief()).isEqualTo("400 " + code);
-        assertThat(IntakeClient.send(request).brief()).isEqualTo("401 replayed_request");
+        assertThat(Http.send(request).brief()).isEqualTo("400 " + code);
+        assertThat(Http.send(request).brief()).isEqualTo("401 replayed_request");
     }
 
     @Test
@@ -488,8 +487,8 @@ class IntakeTest {
         shop.pay(pay, 100);
         HttpRequest.Builder request = shop.signed("POST", "/v1/refunds", name, IntakeClient.refundBody(pay, 60, "TWD"));
 
-        assertThat(IntakeClient.send(request).brief()).isEqualTo("201 ready");
-        assertThat(IntakeClient.send(request).brief()).isEqualTo("401 replayed_request");
+        assertThat(Http.send(request).brief()).isEqualTo("201 ready");
+        assertThat(Http.send(request).brief()).isEqualTo("401 replayed_request");
         assertThat(shop.refund(name, pay, 60).brief()).isEqualTo("200 ready");
     }
 
@@ -510,12 +509,11 @@ class IntakeTest {
 
         assertThat(stranger.get("/v1/nothing").brief()).isEqualTo("404 not_found");
         assertThat(stranger.put("/v1/refunds", "{}").brief()).isEqualTo("405 method_not_allowed");
-        assertThat(IntakeClient.send(stranger.signed("POST", "/v1/refunds", null, large)
+        assertThat(Http.send(stranger.signed("POST", "/v1/refunds", null, large)
                                 .setHeader("Content-Type", "text/plain"))
                         .brief())
                 .isEqualTo("413 body_too_large");
-        assertThat(IntakeClient.send(stranger.signed("POST", "/v1/refunds", null, "{}")
-                                .setHeader("Content-Type", "text/plain"))
+        assertThat(Http.send(stranger.signed("POST", "/v1/refunds", null, "{}").setHeader("Content-Type", "text/plain"))
                         .brief())
                 .isEqualTo("415 media_type_unsupported");
         assertThat(stranger.post("/v1/refunds", null, "{").brief()).isEqualTo("401 signature_invalid");
@@ -524,9 +522,7 @@ class IntakeTest {
         assertThat(shop.post("/v1/refunds", name, "{").brief()).isEqualTo("400 body_invalid");
         assertThat(shop.refund(name, pay, 0).brief()).isEqualTo("422 payment_unknown");
         shop.pay(pay, 100);
-        assertThat(shop.post("/v1/refunds", name, IntakeClient.refundBody(pay, 0, "EUR"))
-                        .brief())
-                .isEqualTo("422 currency_mismatch");
+        assertThat(shop.refund(name, pay, 0, "EUR").brief()).isEqualTo("422 currency_mismatch");
         assertThat(shop.refund(name, pay, 0).brief()).isEqualTo("422 amount_invalid");
     }
 }

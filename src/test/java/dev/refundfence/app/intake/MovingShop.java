@@ -3,15 +3,12 @@ package dev.refundfence.app.intake;
 import static dev.refundfence.app.intake.ChangeOverGuide.CALLER;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.app.intake.IntakeClient.Response;
+import dev.refundfence.app.support.Http.Response;
 import dev.refundfence.app.support.OperatorProbe;
-import dev.refundfence.app.support.Purchase;
 import dev.refundfence.app.support.SharedStack;
 import dev.refundfence.app.support.Shop;
 import dev.refundfence.fake.FakeProvider;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -71,10 +68,7 @@ final class MovingShop implements AutoCloseable {
     private final FakeProvider fake;
     private final Shop records;
     private final ChangeOverGuide guide;
-    private final IntakeClient caller =
-            new IntakeClient(SharedStack.STACK.applicationUrl(), CALLER, SharedStack.SECRET + CALLER);
-    private final HttpClient webhooks =
-            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final IntakeClient caller = IntakeClient.of(SharedStack.STACK, CALLER);
 
     private final List<String> payments;
     private final String idPrefix;
@@ -86,7 +80,7 @@ final class MovingShop implements AutoCloseable {
 
     MovingShop(String provider, int size, Shop records, Path folder) {
         this.provider = provider;
-        this.fake = Purchase.fake(provider);
+        this.fake = SharedStack.fake(provider);
         this.records = records;
         this.guide = new ChangeOverGuide(folder);
         long first = NEXT_BLOCK.getAndAdd(BLOCK);
@@ -265,13 +259,13 @@ final class MovingShop implements AutoCloseable {
 
     /** Returns the status and the state. Repeats a request that is over the caller's rate limit, as the API tells callers to. */
     private String send(Request request) {
-        String body = IntakeClient.refundBody(request.payment(), request.minor(), "EUR");
-        Response response = caller.post("/v1/refunds", request.key(), body);
+
+        Response response = caller.refund(request.key(), request.payment(), request.minor(), "EUR");
         for (int repeats = 0; response.status() == 429 && repeats < 30; repeats++) {
             long seconds =
                     response.raw().headers().firstValueAsLong("Retry-After").orElseThrow();
             LockSupport.parkNanos(Duration.ofSeconds(seconds).toNanos());
-            response = caller.post("/v1/refunds", request.key(), body);
+            response = caller.refund(request.key(), request.payment(), request.minor(), "EUR");
         }
         return response.brief();
     }
@@ -279,16 +273,10 @@ final class MovingShop implements AutoCloseable {
     /** The shared fakes send no webhook by themselves, because other tests choose which ones arrive. */
     private void deliverWebhooks() {
         List<String> events = fake.events();
-        URI address = URI.create(SharedStack.STACK.applicationUrl() + "/webhooks/" + provider);
-        try {
-            for (String event : events.subList(deliveredEvents, events.size())) {
-                if (event.contains(idPrefix)) {
-                    assertThat(fake.signedWebhook(event).postTo(webhooks, address))
-                            .isBetween(200, 204);
-                }
+        for (String event : events.subList(deliveredEvents, events.size())) {
+            if (event.contains(idPrefix)) {
+                SharedStack.deliver(provider, event);
             }
-        } catch (InterruptedException stopped) {
-            throw new IllegalStateException(stopped);
         }
         deliveredEvents = events.size();
     }
@@ -324,6 +312,5 @@ final class MovingShop implements AutoCloseable {
     @Override
     public void close() {
         fake.observeRequestsAndResponses((request, response) -> {});
-        webhooks.close();
     }
 }

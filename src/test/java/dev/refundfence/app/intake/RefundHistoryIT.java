@@ -2,16 +2,13 @@ package dev.refundfence.app.intake;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.app.intake.IntakeClient.Response;
 import dev.refundfence.app.support.EndToEndTest;
+import dev.refundfence.app.support.Http.Response;
 import dev.refundfence.app.support.OperatorProbe;
-import dev.refundfence.app.support.Purchase;
 import dev.refundfence.app.support.SharedStack;
 import dev.refundfence.app.support.Shop;
 import dev.refundfence.fake.FakeProvider;
 import dev.refundfence.fake.FakeStripe;
-import java.net.URI;
-import java.net.http.HttpClient;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.atomic.AtomicLong;
@@ -36,20 +33,16 @@ class RefundHistoryIT {
     @AutoClose
     private static final Shop SHOP = Shop.at(SharedStack.STACK, CALLER);
 
-    @AutoClose
-    private static final HttpClient HTTP =
-            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-
     /** A payment in EUR at a fake provider. {@code id} is the provider's. */
     private record Order(String provider, String id) {
         static Order captured(String provider, long minor) {
-            var order = new Order(provider, Purchase.fake(provider).paymentId(PAYMENTS.incrementAndGet()));
+            var order = new Order(provider, SharedStack.fake(provider).paymentId(PAYMENTS.incrementAndGet()));
             order.fake().capture(order.id, minor, "EUR");
             return order;
         }
 
         FakeProvider fake() {
-            return Purchase.fake(provider);
+            return SharedStack.fake(provider);
         }
 
         /** The shop's own id of the payment. */
@@ -87,18 +80,18 @@ class RefundHistoryIT {
         }
 
         Response request(String refund, long minor) {
-            return CLIENT.post("/v1/refunds", key(refund), IntakeClient.refundBody(name(), minor, "EUR"));
+            return CLIENT.refund(key(refund), name(), minor, "EUR");
         }
 
         /** Requests a new refund, and returns its {@link #outcome}. */
-        String refund(String refund, long minor) throws InterruptedException {
+        String refund(String refund, long minor) {
             Response response = request(refund, minor);
             assertThat(response.status()).as("%s", response.body()).isEqualTo(201);
             return outcome(refund);
         }
 
         /** Waits until the refund is closed or in review, and returns that with all that the provider has paid. */
-        String outcome(String refund) throws InterruptedException {
+        String outcome(String refund) {
             if (provider.equals("adyen")) {
                 SHOP.await(
                         "a send or a stop",
@@ -114,13 +107,12 @@ class RefundHistoryIT {
             return !SHOP.state(key(refund)).matches("ready|running");
         }
 
-        void deliverLastWebhook() throws InterruptedException {
+        void deliverLastWebhook() {
             String event = fake().events().stream()
                     .filter(body -> body.contains(id))
                     .toList()
                     .getLast();
-            URI address = URI.create(SharedStack.STACK.applicationUrl() + "/webhooks/" + provider);
-            assertThat(fake().signedWebhook(event).postTo(HTTP, address)).isBetween(200, 204);
+            SharedStack.deliver(provider, event);
         }
     }
 
@@ -151,8 +143,7 @@ class RefundHistoryIT {
 
     @ParameterizedTest
     @CsvSource({"true, 10500", "false, 10500", "true, 1500"})
-    void small_old_refund_does_not_make_a_new_refund_look_like_a_duplicate(boolean isDeclared, long minor)
-            throws InterruptedException {
+    void small_old_refund_does_not_make_a_new_refund_look_like_a_duplicate(boolean isDeclared, long minor) {
         Order ticket = Order.captured("stripe", 12_000);
         ticket.refundedDaysAgo(200, 1_500);
         Response registered = isDeclared ? ticket.register(12_000, "{\"amount_minor\":1500}") : ticket.register(12_000);
@@ -173,8 +164,7 @@ class RefundHistoryIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"adyen", "stripe"})
-    void refund_needs_review_if_the_legacy_system_just_refunded_an_equal_amount(String provider)
-            throws InterruptedException {
+    void refund_needs_review_if_the_legacy_system_just_refunded_an_equal_amount(String provider) {
         Order order = Order.captured(provider, 10_000);
         order.register(10_000);
         String refundId = order.fake().refundByOtherSystem(order.id, 3_000, Instant.now(), true);
@@ -191,7 +181,7 @@ class RefundHistoryIT {
     }
 
     @Test
-    void refund_paid_by_old_and_new_system_is_flagged_as_duplicate() throws InterruptedException {
+    void refund_paid_by_old_and_new_system_is_flagged_as_duplicate() {
         Order order = Order.captured("adyen", 10_000);
         order.register(10_000);
         String refundId = order.refundedDaysAgo(0, 3_000);
@@ -207,8 +197,7 @@ class RefundHistoryIT {
 
     @ParameterizedTest
     @CsvSource({"stripe, true", "stripe, false", "adyen, true"})
-    void capturing_more_of_a_payment_increases_its_refundable_balance(String provider, boolean isRegisteredAgain)
-            throws InterruptedException {
+    void capturing_more_of_a_payment_increases_its_refundable_balance(String provider, boolean isRegisteredAgain) {
         Order order = Order.captured(provider, 4_000);
         order.fake().captureFirstPart(order.id, 4_000, 10_000, "EUR");
         assertThat(order.register(4_000).status()).isEqualTo(201);
@@ -231,7 +220,7 @@ class RefundHistoryIT {
     // One call, and other forms of an id
 
     @Test
-    void stripe_charge_id_and_payment_intent_id_refer_to_the_same_payment() throws InterruptedException {
+    void stripe_charge_id_and_payment_intent_id_refer_to_the_same_payment() {
         Order order = Order.captured("stripe", 5_000);
 
         Response byCharge = requestWith(CLIENT, order.key("charge"), onlyId(FakeStripe.chargeOf(order.id)));
@@ -257,7 +246,7 @@ class RefundHistoryIT {
     // Corrections
 
     @Test
-    void payment_details_can_be_corrected_until_a_refund_is_sent() throws InterruptedException {
+    void payment_details_can_be_corrected_until_a_refund_is_sent() {
         Order order = Order.captured("stripe", 10_000);
         Order other = Order.captured("stripe", 10_000);
         CLIENT.put("/v1/payments/" + order.name(), other.body(100).replace("EUR", "USD"));
@@ -347,6 +336,6 @@ class RefundHistoryIT {
     }
 
     private static IntakeClient client(String caller) {
-        return new IntakeClient(SharedStack.STACK.applicationUrl(), caller, SharedStack.SECRET + caller);
+        return IntakeClient.of(SharedStack.STACK, caller);
     }
 }

@@ -3,9 +3,9 @@ package dev.refundfence.app.intake;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.refundfence.app.intake.IntakeClient.Response;
 import dev.refundfence.app.startup.DatabaseStartup;
 import dev.refundfence.app.stripe.StripeAccount;
+import dev.refundfence.app.support.Http.Response;
 import dev.refundfence.app.support.InJvmApplication;
 import dev.refundfence.app.support.OperatorProbe;
 import dev.refundfence.app.support.TestSql;

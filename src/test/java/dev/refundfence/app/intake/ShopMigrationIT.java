@@ -3,7 +3,6 @@ package dev.refundfence.app.intake;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.support.EndToEndTest;
-import dev.refundfence.app.support.Purchase;
 import dev.refundfence.app.support.SharedStack;
 import dev.refundfence.app.support.Shop;
 import dev.refundfence.fake.FakeProvider;
@@ -47,7 +46,7 @@ class ShopMigrationIT {
 
     @Test
     void import_example_from_guide_prevents_duplicate_refund() throws Exception {
-        FakeProvider adyen = Purchase.fake("adyen");
+        FakeProvider adyen = SharedStack.fake("adyen");
         Instant longAgo = Instant.now().minus(Duration.ofDays(200));
         adyen.capture("V4HZ4RBFJGXXGN82", 10_000, "EUR");
         adyen.refundByOtherSystem("V4HZ4RBFJGXXGN82", 3_000, longAgo, false);

@@ -4,8 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import dev.refundfence.app.intake.IntakeClient.Response;
 import dev.refundfence.app.support.Guide;
+import dev.refundfence.app.support.Http;
+import dev.refundfence.app.support.Http.Response;
 import dev.refundfence.services.Folders;
 import dev.refundfence.services.Stack;
 import java.io.IOException;
@@ -67,7 +68,7 @@ final class SmallShop implements AutoCloseable {
 
     /** Calls a function of the shop. If that has failed, the status is 502, and the body has the error's {@code code}. */
     Response attempt(String function, Object... arguments) {
-        return IntakeClient.send(HttpRequest.newBuilder(URI.create(url + "/" + function))
+        return Http.send(HttpRequest.newBuilder(URI.create(url + "/" + function))
                 .POST(BodyPublishers.ofString(JsonMapper.shared().writeValueAsString(Arrays.asList(arguments)))));
     }
 
@@ -99,7 +100,7 @@ final class SmallShop implements AutoCloseable {
                         .getOrDefault(name, List.of())
                         .forEach(value -> request.header(name, value));
             }
-            Response response = IntakeClient.send(request);
+            Response response = Http.send(request);
             if (!losesNextResponse.getAndSet(false)) {
                 byte[] body = response.raw().body().getBytes(StandardCharsets.UTF_8);
                 exchange.sendResponseHeaders(response.status(), body.length);

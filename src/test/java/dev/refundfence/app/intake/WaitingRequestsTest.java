@@ -2,7 +2,8 @@ package dev.refundfence.app.intake;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.app.intake.IntakeClient.Response;
+import dev.refundfence.app.support.Http;
+import dev.refundfence.app.support.Http.Response;
 import dev.refundfence.core.Caller;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
@@ -75,7 +76,7 @@ class WaitingRequestsTest {
     @Test
     void request_does_not_wait_for_result_if_payment_is_disputed() {
         shop.pay(key, 100);
-        shop.post("/v1/payments/" + key + "/dispute", null, "{\"disputed\":true}");
+        shop.markDisputed(key, true);
 
         assertThat(request("wait=300").text("pending_reason")).startsWith("held");
     }
@@ -145,7 +146,7 @@ class WaitingRequestsTest {
     }
 
     private Response request(String prefer) {
-        return IntakeClient.send(shop.signed("POST", "/v1/refunds", key, IntakeClient.refundBody(key, 60, "TWD"))
+        return Http.send(shop.signed("POST", "/v1/refunds", key, IntakeClient.refundBody(key, 60, "TWD"))
                 .header("Prefer", prefer));
     }
 

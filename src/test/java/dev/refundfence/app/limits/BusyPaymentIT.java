@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.intake.IntakeClient;
 import dev.refundfence.app.support.EndToEndTest;
+import dev.refundfence.app.support.Http;
 import dev.refundfence.app.support.Invariants;
 import dev.refundfence.app.support.SharedStack;
 import dev.refundfence.app.support.Shop;
@@ -24,7 +25,7 @@ class BusyPaymentIT {
     private static final String CALLER = "it-shop";
 
     private final Stack stack = SharedStack.STACK;
-    private final IntakeClient http = new IntakeClient(stack.applicationUrl(), CALLER, SharedStack.SECRET + CALLER);
+    private final IntakeClient http = IntakeClient.of(stack, CALLER);
 
     @Test
     void lock_on_one_payment_does_not_block_cancelling_an_unrelated_refund() throws SQLException {
@@ -64,7 +65,7 @@ class BusyPaymentIT {
         }
     }
 
-    private IntakeClient.Response cancel(String key) {
+    private Http.Response cancel(String key) {
         return http.post("/v1/refunds/" + key + "/cancel", null, "");
     }
 }

@@ -3,8 +3,9 @@ package dev.refundfence.app.limits;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.intake.IntakeClient;
-import dev.refundfence.app.intake.IntakeClient.Response;
 import dev.refundfence.app.startup.DatabaseStartup;
+import dev.refundfence.app.support.Http;
+import dev.refundfence.app.support.Http.Response;
 import dev.refundfence.app.support.InJvmApplication;
 import dev.refundfence.fake.FakePayPal;
 import dev.refundfence.fake.FakeProvider;
@@ -89,8 +90,7 @@ class ManyWaitingRequestsIT {
                         .with("REFUNDS_CALLERS_SHOP_REQUESTSPERSECOND", "100000"),
                 DatabaseStartup::migrate);
         application = InJvmApplication.start(stack.applicationVariables());
-        shop = new IntakeClient(
-                stack.applicationUrl(), stack.caller().caller(), stack.caller().secret());
+        shop = IntakeClient.of(stack);
         SchemaAccess schema = stack.applicationSchema();
         sql = JdbcClient.create(new DriverManagerDataSource(schema.url(), schema.user(), schema.password()));
     }
@@ -188,7 +188,7 @@ class ManyWaitingRequestsIT {
         String id = provider.paymentId(numbers.incrementAndGet());
         provider.capture(id, 10_000, "EUR");
         String body = "{\"payment\":%s,\"amount_minor\":3000,\"currency\":\"EUR\"}".formatted(payment(name, id));
-        return IntakeClient.send(shop.signed("POST", "/v1/refunds", id, body).header("Prefer", "wait=" + seconds));
+        return Http.send(shop.signed("POST", "/v1/refunds", id, body).header("Prefer", "wait=" + seconds));
     }
 
     private static String payment(String provider, String id) {

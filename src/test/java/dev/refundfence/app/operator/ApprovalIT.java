@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.app.intake.IntakeClient;
 import dev.refundfence.app.stripe.StripeAccount;
 import dev.refundfence.app.support.EndToEndTest;
+import dev.refundfence.app.support.Http;
 import dev.refundfence.app.support.OperatorProbe;
 import dev.refundfence.app.support.SharedStack;
 import dev.refundfence.app.support.Shop;
@@ -34,15 +35,14 @@ class ApprovalIT {
 
     private final OperatorProbe operators = new OperatorProbe(STACK);
 
-    private final IntakeClient caller = new IntakeClient(STACK.applicationUrl(), CALLER, SharedStack.SECRET + CALLER);
+    private final IntakeClient caller = IntakeClient.of(STACK, CALLER);
 
     @Test
     void large_refund_is_sent_only_if_operator_approves_it() throws Exception {
         STRIPE.capture("pi_large", 90_000, "chf");
         shop.register(
                 "large", new Payment.ProviderRef("stripe", StripeAccount.NAME, "pi_large"), new Money(90_000, "CHF"));
-        IntakeClient.Response overHttp =
-                caller.post("/v1/refunds", "yes", IntakeClient.refundBody("large", 5_001, "CHF"));
+        Http.Response overHttp = caller.refund("yes", "large", 5_001, "CHF");
         shop.refunds().request(new NewRefund("no", "large", new Money(5_002, "CHF")));
         shop.refunds().request(new NewRefund("never-mind", "large", new Money(5_003, "CHF")));
         shop.refunds().request(new NewRefund("small", "large", new Money(5_000, "CHF")));
@@ -51,7 +51,7 @@ class ApprovalIT {
         assertThat(shop.refunds().status("no").orElseThrow().waitReason()).contains("held:");
         assertThat(shop.attempts("yes")).isEmpty();
 
-        IntakeClient.Response yes = operators.get("/refunds/" + CALLER + "/yes");
+        Http.Response yes = operators.get("/refunds/" + CALLER + "/yes");
         decide(yes, "approve", "{\"effect\":\"" + yes.text("effect") + "\"}");
         decide(operators.get("/refunds/" + CALLER + "/no"), "reject", "{\"reason\":\"the goods did not come back\"}");
 
@@ -64,9 +64,8 @@ class ApprovalIT {
         assertThat(shop.differences()).isEmpty();
     }
 
-    private void decide(IntakeClient.Response shown, String verb, String body) {
+    private void decide(Http.Response shown, String verb, String body) {
         String path = "/resolutions/" + shown.text("proposal") + "/" + verb;
-        assertThat(operators.post(STACK.operators().first(), path, body).status())
-                .isEqualTo(200);
+        assertThat(operators.post(path, body).status()).isEqualTo(200);
     }
 }

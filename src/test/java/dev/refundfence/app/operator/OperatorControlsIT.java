@@ -34,12 +34,12 @@ class OperatorControlsIT {
         stack = SharedStack.STACK;
         shop = Shop.at(stack, stack.caller().caller());
         house = new CommandFixture(SharedStack.HOME, stack.addresses());
-        watch = new RefundProbe(stack);
+        watch = new RefundProbe(shop);
     }
 
     @AfterAll
     static void stop() {
-        watch.close();
+
         house.close();
         shop.close();
     }

@@ -8,10 +8,10 @@ import dev.refundfence.app.cli.CommandFixture;
 import dev.refundfence.app.support.DeskBrowser;
 import dev.refundfence.app.support.EndToEndTest;
 import dev.refundfence.app.support.Metrics;
-import dev.refundfence.app.support.OperatorProbe;
 import dev.refundfence.app.support.RawRequest;
 import dev.refundfence.app.support.SharedStack;
 import dev.refundfence.app.support.Shop;
+import dev.refundfence.app.support.TestSql;
 import dev.refundfence.client.NewRefund;
 import dev.refundfence.core.Money;
 import dev.refundfence.services.Stack;
@@ -37,17 +37,13 @@ class RecoveryModeIT {
 
     @AfterEach
     void leaveRecoveryMode() {
-        new OperatorProbe(stack)
-                .owner()
-                .sql("UPDATE recovery_state SET cause = NULL")
-                .update();
+        TestSql.owner(stack).sql("UPDATE recovery_state SET cause = NULL").update();
     }
 
     @Test
     void service_reports_recovery_mode_but_stays_live_and_ready() {
         // No command, so that only the periodic check can tell the instance.
-        new OperatorProbe(stack)
-                .owner()
+        TestSql.owner(stack)
                 .sql("UPDATE recovery_state SET cause = 'server_changed'")
                 .update();
 

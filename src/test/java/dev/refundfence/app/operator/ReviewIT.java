@@ -2,8 +2,8 @@ package dev.refundfence.app.operator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.app.intake.IntakeClient.Response;
 import dev.refundfence.app.support.EndToEndTest;
+import dev.refundfence.app.support.Http.Response;
 import dev.refundfence.app.support.OperatorProbe;
 import dev.refundfence.app.support.SharedStack;
 import dev.refundfence.app.support.Shop;
@@ -55,10 +55,7 @@ class ReviewIT {
         assertThat(proposal.text("status")).isEqualTo("awaiting_approval");
         assertThat(operators.effectOf(proposal)).isEqualTo("book 15.00 TWD");
         assertThat(operators
-                        .post(
-                                stack.operators().first(),
-                                "/resolutions/" + proposal.text("id") + "/approve",
-                                "{\"effect\":\"book 15.00 TWD\"}")
+                        .post("/resolutions/" + proposal.text("id") + "/approve", "{\"effect\":\"book 15.00 TWD\"}")
                         .brief())
                 .isEqualTo("403 self_approval");
         assertThat(shop.state("odd-1")).isEqualTo("manual_review");

@@ -2,12 +2,13 @@ package dev.refundfence.app.operator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.app.intake.IntakeClient.Response;
 import dev.refundfence.app.support.EndToEndTest;
+import dev.refundfence.app.support.Http.Response;
 import dev.refundfence.app.support.PaymentRows;
 import dev.refundfence.app.support.Purchase;
 import dev.refundfence.app.support.RefundProbe;
 import dev.refundfence.app.support.SharedStack;
+import dev.refundfence.app.support.Shop;
 import dev.refundfence.app.support.StalledWorker;
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.intake.RefundIntake;
@@ -36,7 +37,7 @@ class UnnecessaryReviewIT {
     private static final Duration OVER_A_DAY = Duration.ofHours(25);
 
     @AutoClose
-    private static final RefundProbe PROBE = new RefundProbe(SharedStack.STACK, Purchase.CALLER);
+    private static final Shop SHOP = Shop.at(SharedStack.STACK, Purchase.CALLER);
 
     @Autowired
     private RefundIntake intake;
@@ -55,8 +56,7 @@ class UnnecessaryReviewIT {
      */
     @ParameterizedTest
     @ValueSource(strings = {"stripe", "paypal", "mollie"})
-    void unsent_refund_is_not_treated_as_sent_just_because_its_worker_stalled(String provider)
-            throws InterruptedException {
+    void unsent_refund_is_not_treated_as_sent_just_because_its_worker_stalled(String provider) {
         Purchase undisturbed = Purchase.at(provider);
         refundInDashboard(undisturbed);
         undisturbed.ask("unsent", 3_000);
@@ -64,7 +64,7 @@ class UnnecessaryReviewIT {
 
         Purchase purchase = claimedByAStalledWorker(provider);
         refundInDashboard(purchase);
-        PROBE.loseHolder(purchase.key("unsent"));
+        new RefundProbe(SHOP).loseHolder(purchase.key("unsent"));
         purchase.awaitDecision("unsent", Duration.ofHours(6));
 
         assertThat(purchase.attempts("unsent").getFirst().path("ended_as").asString())
@@ -84,24 +84,23 @@ class UnnecessaryReviewIT {
         return purchase;
     }
 
-    private static void refundInDashboard(Purchase purchase) throws InterruptedException {
+    private static void refundInDashboard(Purchase purchase) {
         purchase.fake().refundInDashboard(purchase.id(), 3_000);
         // A subscription's refunds cannot be listed. No lookup of ours can answer, and only the webhook tells of
         // support's refund.
         if (purchase.fake() instanceof FakePayPal payPal) {
             payPal.captureSubscriptionPayment(purchase.id(), 10_000, "EUR");
-            purchase.deliver(purchase.lastEvent());
+            purchase.deliverLastEvent();
         }
     }
 
     @ParameterizedTest(name = "its webhook arrived: {0}")
     @ValueSource(booleans = {true, false})
-    void small_dashboard_refund_does_not_make_a_large_refund_look_like_a_duplicate(boolean webhookArrived)
-            throws InterruptedException {
+    void small_dashboard_refund_does_not_make_a_large_refund_look_like_a_duplicate(boolean webhookArrived) {
         Purchase purchase = Purchase.at("stripe");
         STRIPE.refundInDashboard(purchase.id(), 500);
         if (webhookArrived) {
-            purchase.deliver(purchase.lastEvent());
+            purchase.deliverLastEvent();
             purchase.rows().awaitNothingScheduled();
         }
 
@@ -116,7 +115,7 @@ class UnnecessaryReviewIT {
 
     /** Adyen has paid the first refund, and operators see that in its dashboard. A week later the shop asks for another amount. */
     @Test
-    void lost_adyen_webhook_takes_only_one_manual_decision_to_resolve() throws InterruptedException {
+    void lost_adyen_webhook_takes_only_one_manual_decision_to_resolve() {
         Purchase purchase = Purchase.at("adyen");
         List<String> decisions = new ArrayList<>();
         purchase.ask("first", 3_000);
@@ -144,7 +143,7 @@ class UnnecessaryReviewIT {
             decisions.add("release the second refund");
         }
         purchase.await("the second send", () -> purchase.paid() > 3_000);
-        purchase.deliver(purchase.lastEvent());
+        purchase.deliverLastEvent();
 
         assertThat(purchase.awaitDecision("second")).isEqualTo("succeeded");
         assertThat(purchase.fake().paidOrPendingAmounts(purchase.id())).containsExactly(3_000L, 2_000L);

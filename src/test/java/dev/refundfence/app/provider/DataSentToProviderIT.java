@@ -10,8 +10,6 @@ import dev.refundfence.app.support.Shop;
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.books.Payment;
 import dev.refundfence.fake.FakeProvider;
-import java.net.URI;
-import java.net.http.HttpClient;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterAll;
@@ -56,9 +54,8 @@ class DataSentToProviderIT {
             mollie | "order_number":"A-1001"       | "description":"A-1001: Return"
             adyen  | "reference":"A-1001/          | "merchantRefundReason":"RETURN"
             """)
-    void provider_receives_reason_and_order_number(String provider, String orderNumber, String reason)
-            throws InterruptedException {
-        fake = provider.equals("stripe") ? SharedStack.STRIPE : SharedStack.OTHERS.get(provider);
+    void provider_receives_reason_and_order_number(String provider, String orderNumber, String reason) {
+        fake = SharedStack.fake(provider);
         String payment = fake.paymentId(5_001);
         fake.capture(payment, 10_000, "EUR");
         fake.injectFaults(payment, FakeProvider.Fault.RESPONSE_IS_LOST);
@@ -67,10 +64,7 @@ class DataSentToProviderIT {
         ask(payment);
         shop.awaitAttempt(payment, "send unknown");
         if (provider.equals("adyen")) {
-            try (HttpClient http = HttpClient.newHttpClient()) {
-                fake.signedWebhook(fake.events().getLast())
-                        .postTo(http, URI.create(SharedStack.STACK.applicationUrl() + "/webhooks/adyen"));
-            }
+            SharedStack.deliver("adyen", fake.events().getLast());
         }
 
         shop.awaitState(payment, "succeeded");
@@ -80,9 +74,9 @@ class DataSentToProviderIT {
 
     @Test
     void refund_reason_typed_by_operator_is_not_sent_to_provider() {
-        var scene = new PaymentScene(shop, CALLER, "internal", new Money(10_000, "EUR"));
-        fake.capture(scene.atStripe(), 10_000, "EUR");
-        observe(scene.atStripe());
+        var scene = new PaymentScene(shop, "internal", new Money(10_000, "EUR"));
+        fake.capture(scene.id(), 10_000, "EUR");
+        observe(scene.id());
         scene.register("acct_1/test");
 
         scene.operatorAsks(3_000);
@@ -127,7 +121,7 @@ class DataSentToProviderIT {
         String body = """
                 {"payment_id":"%s","amount_minor":3000,"currency":"EUR","reason":"Return","metadata":{"order":"A-1001"}}\
                 """.formatted(payment);
-        assertThat(new IntakeClient(SharedStack.STACK.applicationUrl(), CALLER, SharedStack.SECRET + CALLER)
+        assertThat(IntakeClient.of(SharedStack.STACK, CALLER)
                         .post("/v1/refunds", payment, body)
                         .status())
                 .isEqualTo(201);

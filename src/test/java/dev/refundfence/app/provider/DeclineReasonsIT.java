@@ -1,15 +1,15 @@
 package dev.refundfence.app.provider;
 
-import static dev.refundfence.app.support.DeclineFixture.CALLER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.desk.DeskClient;
-import dev.refundfence.app.support.DeclineFixture;
 import dev.refundfence.app.support.EndToEndTest;
 import dev.refundfence.app.support.OperatorProbe;
+import dev.refundfence.app.support.PaymentScene;
 import dev.refundfence.app.support.Purchase;
 import dev.refundfence.app.support.SharedStack;
 import dev.refundfence.app.support.Shop;
+import dev.refundfence.core.Money;
 import dev.refundfence.fake.FakeAdyen;
 import dev.refundfence.fake.FakeMollie;
 import org.junit.jupiter.api.AutoClose;
@@ -24,6 +24,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("slow")
 class DeclineReasonsIT {
 
+    private static final String CALLER = "rejections";
+
     private static final OperatorProbe OPERATORS = new OperatorProbe(SharedStack.STACK);
     private static final String TRANSFER = "Record a manual payout";
 
@@ -34,7 +36,7 @@ class DeclineReasonsIT {
 
     @BeforeAll
     static void logIn() {
-        desk = DeclineFixture.desk();
+        desk = SharedStack.desk();
     }
 
     @ParameterizedTest
@@ -43,9 +45,9 @@ class DeclineReasonsIT {
         reworded | <b>Nothing</b> remains                                                | manual_review decline_unclear
         """)
     void manual_payout_is_blocked_if_adyen_may_have_refunded_the_customer_already(
-            String name, String reason, String state) throws InterruptedException {
-        DeclineFixture scene = rejectedByAdyen(name, reason);
-        scene.age("2 HOUR");
+            String name, String reason, String state) {
+        PaymentScene scene = rejectedByAdyen(name, reason);
+        scene.backdateCalls("2 HOUR");
 
         assertThat(scene.page(desk))
                 .doesNotContain("failed because", TRANSFER)
@@ -64,17 +66,17 @@ class DeclineReasonsIT {
     }
 
     @Test
-    void desk_suggests_a_manual_payout_if_the_payment_is_too_old_for_adyen_to_refund() throws InterruptedException {
+    void desk_suggests_a_manual_payout_if_the_payment_is_too_old_for_adyen_to_refund() {
         String reason = "The maximum period for this operation has expired";
-        DeclineFixture scene = rejectedByAdyen("late", reason);
-        scene.age("2 HOUR");
+        PaymentScene scene = rejectedByAdyen("late", reason);
+        scene.backdateCalls("2 HOUR");
 
         assertThat(scene.page(desk)).contains(reason, "failed because", TRANSFER);
     }
 
     @Test
     void decline_with_unknown_stripe_code_needs_two_operators_to_resolve() {
-        DeclineFixture scene = DeclineFixture.at(SHOP, "stripe", "new-code", 8_000);
+        PaymentScene scene = PaymentScene.at(SHOP, "stripe", "new-code", 8_000);
         SharedStack.STRIPE.rejectNext(scene.id(), "\"code\":\"a_new_code\",\"message\":\"Ask the bank.\"");
         scene.ask();
 
@@ -95,26 +97,24 @@ class DeclineReasonsIT {
     }
 
     @Test
-    void wrong_adyen_payment_id_can_be_corrected_only_after_refund_has_failed() throws InterruptedException {
-        DeclineFixture scene = rejectedByAdyen("capture-reference", "Transaction not found");
+    void wrong_adyen_payment_id_can_be_corrected_only_after_refund_has_failed() {
+        PaymentScene scene = rejectedByAdyen("capture-reference", "Transaction not found");
         String right = scene.fake().paymentId(7_199);
         scene.fake().capture(right, 8_000, "EUR");
         String path = "/v1/payments/" + scene.name() + "/correction";
         String body = """
             {"provider":"adyen","provider_payment_id":"%s","captured_minor":8000,"currency":"EUR"}""".formatted(right);
-        assertThat(DeclineFixture.CLIENT.post(path, null, body).status()).isEqualTo(409);
-        scene.age("2 HOUR");
+        assertThat(SHOP.client().post(path, null, body).status()).isEqualTo(409);
+        scene.backdateCalls("2 HOUR");
         OPERATORS.approve(OPERATORS.propose(CALLER, scene.name(), "confirm_nothing_moved", ""), "release 80.00 EUR");
 
-        assertThat(DeclineFixture.CLIENT.post(path, null, body).status()).isEqualTo(200);
+        assertThat(SHOP.client().post(path, null, body).status()).isEqualTo(200);
         String all = """
             {"payment_id":"%s","all":true,"currency":"EUR"}""".formatted(scene.name());
-        assertThat(DeclineFixture.CLIENT
-                        .post("/v1/refunds", "right-reference", all)
-                        .status())
+        assertThat(SHOP.client().post("/v1/refunds", "right-reference", all).status())
                 .isEqualTo(201);
 
-        new DeclineFixture(SHOP, "adyen", "right-reference", right, 8_000).deliverEvent(1);
+        new PaymentScene(SHOP, "adyen", "right-reference", right, new Money(8_000, "EUR")).deliverEvent(1);
         SHOP.awaitState("right-reference", "succeeded");
         assertThat(scene.fake().paidOrPendingAmounts(right)).containsExactly(8_000L);
         assertThat(scene.moved()).isEmpty();
@@ -184,8 +184,8 @@ class DeclineReasonsIT {
         return purchase;
     }
 
-    private static DeclineFixture rejectedByAdyen(String name, String reason) throws InterruptedException {
-        DeclineFixture scene = DeclineFixture.at(SHOP, "adyen", name, 8_000);
+    private static PaymentScene rejectedByAdyen(String name, String reason) {
+        PaymentScene scene = PaymentScene.at(SHOP, "adyen", name, 8_000);
         ((FakeAdyen) scene.fake()).rejectNext(scene.id(), reason);
         scene.ask();
         scene.deliverEvent(1);

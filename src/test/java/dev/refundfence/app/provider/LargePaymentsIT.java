@@ -28,7 +28,7 @@ class LargePaymentsIT {
     }
 
     @Test
-    void confirming_hundreds_of_dashboard_refunds_takes_few_provider_calls() throws InterruptedException {
+    void confirming_hundreds_of_dashboard_refunds_takes_few_provider_calls() {
         List<Purchase> large = IntStream.of(130, 190, 260, 320)
                 .mapToObj(LargePaymentsIT::withDashboardRefunds)
                 .toList();

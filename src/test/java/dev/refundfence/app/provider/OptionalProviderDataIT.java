@@ -14,8 +14,6 @@ import dev.refundfence.engine.intake.RefundIntake;
 import dev.refundfence.engine.worker.Claims;
 import dev.refundfence.fake.FakePayPal;
 import dev.refundfence.fake.FakeProvider;
-import java.net.URI;
-import java.net.http.HttpClient;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
@@ -37,10 +35,6 @@ class OptionalProviderDataIT {
     @AutoClose
     private static final Shop SHOP = Shop.at(SharedStack.STACK, CALLER);
 
-    @AutoClose
-    private static final HttpClient HTTP =
-            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-
     @Autowired
     private RefundIntake intake;
 
@@ -48,7 +42,7 @@ class OptionalProviderDataIT {
     private Claims claims;
 
     @Test
-    void possible_duplicate_refund_of_a_paypal_subscription_needs_review() throws InterruptedException {
+    void possible_duplicate_refund_of_a_paypal_subscription_needs_review() {
         String sale = subscription();
         SHOP.awaitState(ask(sale, 1_000), "succeeded");
         PAYPAL.refundInDashboard(sale, 3_000);
@@ -89,7 +83,7 @@ class OptionalProviderDataIT {
     }
 
     @Test
-    void refund_made_in_the_paypal_dashboard_is_confirmed_only_when_its_webhook_arrives() throws InterruptedException {
+    void refund_made_in_the_paypal_dashboard_is_confirmed_only_when_its_webhook_arrives() {
         String sale = subscription();
         SHOP.awaitState(ask(sale, 1_000), "succeeded");
         PAYPAL.refundInDashboard(sale, 2_000);
@@ -159,9 +153,8 @@ class OptionalProviderDataIT {
         return sale;
     }
 
-    private static int deliver(String event) throws InterruptedException {
-        return PAYPAL.signedWebhook(event)
-                .postTo(HTTP, URI.create(SharedStack.STACK.applicationUrl() + "/webhooks/paypal"));
+    private static int deliver(String event) {
+        return SharedStack.post("paypal", PAYPAL.signedWebhook(event));
     }
 
     private static String paymentAtTheOperatorApi(String sale) {

@@ -17,8 +17,6 @@ import dev.refundfence.engine.books.Payment;
 import dev.refundfence.fake.FakeAdyen;
 import dev.refundfence.fake.FakeProvider;
 import dev.refundfence.fake.Webhook;
-import java.net.URI;
-import java.net.http.HttpClient;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -42,7 +40,6 @@ class OtherProvidersIT {
     private static final AtomicLong PAYMENTS = new AtomicLong();
 
     private static Shop shop;
-    private static HttpClient http;
 
     /** A payment of 100.00 EUR, and its first refund, which has its name. */
     private record Scene(String provider, String name, String id) {
@@ -70,12 +67,12 @@ class OtherProvidersIT {
             return fake().events().getLast();
         }
 
-        void tell(String event) throws InterruptedException {
-            assertThat(post(fake().signedWebhook(event))).isBetween(200, 204);
+        void tell(String event) {
+            SharedStack.deliver(provider, event);
         }
 
-        int post(Webhook webhook) throws InterruptedException {
-            return webhook.postTo(http, URI.create(SharedStack.STACK.applicationUrl() + "/webhooks/" + provider));
+        int post(Webhook webhook) {
+            return SharedStack.post(provider, webhook);
         }
 
         /** The payment's outflows, each as its kind and state. */
@@ -100,19 +97,16 @@ class OtherProvidersIT {
     @BeforeAll
     static void start() {
         shop = Shop.at(SharedStack.STACK, CALLER);
-        http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     }
 
     @AfterAll
     static void stop() {
         shop.close();
-        http.close();
     }
 
     @ParameterizedTest
     @EnumSource(names = {"REQUEST_IS_LOST", "RESPONSE_IS_LOST"})
-    void adyen_refund_with_unknown_outcome_is_resent_and_paid_once(FakeProvider.Fault fault)
-            throws InterruptedException {
+    void adyen_refund_with_unknown_outcome_is_resent_and_paid_once(FakeProvider.Fault fault) {
         Scene scene = Scene.at("adyen", "asks-" + fault);
         scene.fake().injectFaults(scene.id, fault);
 
@@ -127,7 +121,7 @@ class OtherProvidersIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"in-order", "reversed", "both-unread"})
-    void adyen_success_and_failure_webhooks_work_in_any_order(String order) throws InterruptedException {
+    void adyen_success_and_failure_webhooks_work_in_any_order(String order) {
         Scene scene = Scene.at("adyen", order);
         scene.ask(order);
         shop.awaitAttempt(order, "send pending");
@@ -152,7 +146,7 @@ class OtherProvidersIT {
     }
 
     @Test
-    void new_refund_is_not_sent_until_the_failure_of_the_previous_one_is_confirmed() throws InterruptedException {
+    void new_refund_is_not_sent_until_the_failure_of_the_previous_one_is_confirmed() {
         Scene scene = Scene.at("adyen", "fixed");
         scene.ask(scene.name);
         shop.awaitAttempt(scene.name, "send pending");
@@ -179,7 +173,7 @@ class OtherProvidersIT {
     }
 
     @Test
-    void ambiguous_adyen_webhooks_need_review() throws InterruptedException {
+    void ambiguous_adyen_webhooks_need_review() {
         var adyen = (FakeAdyen) SharedStack.OTHERS.get("adyen");
         var early = new Scene("adyen", "early", adyen.paymentId(PAYMENTS.incrementAndGet()));
         early.tell(adyen.signedEventJson("EARLY", early.id, "ShopECOM", "", "3000", "EUR", "REFUND_FAILED", "true"));
@@ -194,7 +188,7 @@ class OtherProvidersIT {
     }
 
     @Test
-    void payment_needs_review_if_adyen_reports_refund_failed_then_succeeded() throws InterruptedException {
+    void payment_needs_review_if_adyen_reports_refund_failed_then_succeeded() {
         var adyen = (FakeAdyen) SharedStack.OTHERS.get("adyen");
         Scene scene = Scene.at("adyen", "after-all");
         scene.tell(adyen.signedEventJson("AFTERALL", scene.id, "ShopECOM", "", "3000", "EUR", "REFUND", "false"));
@@ -227,7 +221,7 @@ class OtherProvidersIT {
     }
 
     @Test
-    void paypal_payment_reversal_is_rechecked_until_a_dispute_explains_it() throws InterruptedException {
+    void paypal_payment_reversal_is_rechecked_until_a_dispute_explains_it() {
         Scene scene = Scene.at("paypal", "taken");
         scene.ask(scene.name);
         shop.awaitState(scene.name, "succeeded");
@@ -248,7 +242,7 @@ class OtherProvidersIT {
     }
 
     @Test
-    void webhook_about_a_reversal_is_matched_to_its_adyen_refund_by_idempotency_key() throws InterruptedException {
+    void webhook_about_a_reversal_is_matched_to_its_adyen_refund_by_idempotency_key() {
         Scene scene = Scene.at("adyen", "reversal");
         scene.ask(scene.name);
         shop.awaitAttempt(scene.name, "send pending");
@@ -267,7 +261,7 @@ class OtherProvidersIT {
     }
 
     @Test
-    void payment_is_rechecked_when_adyen_reverses_an_unknown_refund() throws InterruptedException {
+    void payment_is_rechecked_when_adyen_reverses_an_unknown_refund() {
         Scene scene = Scene.at("adyen", "lost-key");
         String key = ProviderKey.derive(new RefundKey(new Caller(CALLER), new OperationKey(scene.name)), 52)
                 .value();
@@ -288,7 +282,7 @@ class OtherProvidersIT {
     }
 
     @Test
-    void adyen_dashboard_refund_is_recorded_from_webhooks_alone() throws InterruptedException {
+    void adyen_dashboard_refund_is_recorded_from_webhooks_alone() {
         Scene scene = Scene.at("adyen", "by-hand");
 
         scene.fake().refundInDashboard(scene.id, 2_000);
@@ -302,7 +296,7 @@ class OtherProvidersIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"012", "210", "120", "201"})
-    void adyen_chargeback_webhooks_work_in_any_order(String order) throws InterruptedException {
+    void adyen_chargeback_webhooks_work_in_any_order(String order) {
         Scene scene = Scene.at("adyen", "chargeback-" + order);
         List<String> events = new ArrayList<>();
         for (String code : List.of("CHARGEBACK", "CHARGEBACK_REVERSED", "SECOND_CHARGEBACK")) {
@@ -319,7 +313,7 @@ class OtherProvidersIT {
     }
 
     @Test
-    void forged_paypal_webhook_cannot_change_the_outcome_of_a_refund() throws InterruptedException {
+    void forged_paypal_webhook_cannot_change_the_outcome_of_a_refund() {
         Scene scene = Scene.at("paypal", "forged");
         scene.fake().setInitialStatus(scene.id, "PENDING");
         scene.ask(scene.name);
@@ -342,7 +336,7 @@ class OtherProvidersIT {
     }
 
     @Test
-    void expired_paypal_access_token_is_renewed_automatically() throws InterruptedException {
+    void expired_paypal_access_token_is_renewed_automatically() {
         Scene scene = Scene.at("paypal", "token");
         scene.ask(scene.name);
         shop.awaitState(scene.name, "succeeded");

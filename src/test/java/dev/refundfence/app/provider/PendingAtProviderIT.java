@@ -2,10 +2,8 @@ package dev.refundfence.app.provider;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.app.intake.IntakeClient;
-import dev.refundfence.app.intake.IntakeClient.Response;
-import dev.refundfence.app.support.DeclineFixture;
 import dev.refundfence.app.support.EndToEndTest;
+import dev.refundfence.app.support.Http.Response;
 import dev.refundfence.app.support.PaymentRows;
 import dev.refundfence.app.support.Purchase;
 import dev.refundfence.app.support.SharedStack;
@@ -30,8 +28,7 @@ class PendingAtProviderIT {
         mollie | pending    | {"type":"payment.paid","entityId":"ID"}
         paypal | PENDING    | {"event_type":"PAYMENT.CAPTURE.COMPLETED","resource":{"id":"ID"}}
         """)
-    void refund_waits_until_customers_original_payment_clears(String provider, String status, String event)
-            throws InterruptedException {
+    void refund_waits_until_customers_original_payment_clears(String provider, String status, String event) {
         Purchase purchase = waitingForDebit(provider, status);
         purchase.rows().postpone(Duration.ofDays(1));
 
@@ -68,10 +65,8 @@ class PendingAtProviderIT {
             file.append("%1$s,%1$s,stripe,%1$s,%2$s,EUR\n".formatted(purchase.id(), amounts));
         }
 
-        String batch = IntakeClient.send(Purchase.SHOP
-                        .signed("POST", "/v1/batches?name=debits", null, file.toString())
-                        .setHeader("Content-Type", "text/csv"))
-                .location();
+        String batch =
+                Purchase.SHOP.upload("/v1/batches?name=debits", file.toString()).location();
         PaymentRows.await(
                 () -> "the check", () -> Purchase.SHOP.get(batch).text("state").equals("checked"));
 
@@ -83,13 +78,13 @@ class PendingAtProviderIT {
     }
 
     @Test
-    void adyen_refund_declined_before_capture_is_resent_automatically() throws InterruptedException {
+    void adyen_refund_declined_before_capture_is_resent_automatically() {
         Purchase purchase = Purchase.at("adyen");
         ((FakeAdyen) purchase.fake())
                 .rejectNext(purchase.id(), "Transaction hasn't been captured, refund not possible");
         purchase.ask(REFUND, 10_000);
         purchase.awaitSendOrStop(REFUND);
-        purchase.deliver(purchase.lastEvent());
+        purchase.deliverLastEvent();
         purchase.await(
                 "the rejection",
                 () -> purchase.refund(REFUND).text("pending_reason").contains("not_captured"));
@@ -98,19 +93,19 @@ class PendingAtProviderIT {
         purchase.deliver(((FakeAdyen) purchase.fake()).captureEvent(purchase.id()));
 
         purchase.await("the second send", () -> purchase.paid() > 0);
-        purchase.deliver(purchase.lastEvent());
+        purchase.deliverLastEvent();
         assertThat(purchase.awaitDecision(REFUND)).isEqualTo("succeeded");
         purchase.assertPaidOnce(10_000);
     }
 
     @Test
-    void refund_can_be_cancelled_if_adyen_failed_to_collect_the_payment() throws InterruptedException {
+    void refund_can_be_cancelled_if_adyen_failed_to_collect_the_payment() {
         Purchase purchase = Purchase.at("adyen");
         FakeAdyen adyen = (FakeAdyen) purchase.fake();
         adyen.rejectNext(purchase.id(), "Transaction hasn't been captured, refund not possible");
         purchase.ask(REFUND, 10_000);
         purchase.awaitSendOrStop(REFUND);
-        purchase.deliver(purchase.lastEvent());
+        purchase.deliverLastEvent();
 
         purchase.deliver(adyen.signedEventJson(
                 "C" + purchase.id().substring(1),
@@ -175,13 +170,13 @@ class PendingAtProviderIT {
     }
 
     @Test
-    void pending_refund_fails_when_stripe_cancels_it() throws InterruptedException {
+    void pending_refund_fails_when_stripe_cancels_it() {
         Purchase purchase = Purchase.at("stripe");
         SharedStack.STRIPE.setRefundReason(purchase.id(), "insufficient_funds");
         pending(purchase, "pending");
 
         purchase.fake().setStatusOfAllRefunds(purchase.id(), "canceled");
-        purchase.deliver(purchase.lastEvent());
+        purchase.deliverLastEvent();
 
         assertThat(purchase.awaitDecision(REFUND)).as(purchase.summary()).isEqualTo("failed");
     }
@@ -217,7 +212,7 @@ class PendingAtProviderIT {
     }
 
     private static String page(Purchase purchase) {
-        return DeclineFixture.desk()
+        return SharedStack.desk()
                 .open("/desk/refund?caller=" + Purchase.CALLER + "&key=" + purchase.key(REFUND))
                 .text();
     }

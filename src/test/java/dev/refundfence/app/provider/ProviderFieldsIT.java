@@ -3,7 +3,6 @@ package dev.refundfence.app.provider;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.desk.DeskClient;
-import dev.refundfence.app.support.DeclineFixture;
 import dev.refundfence.app.support.EndToEndTest;
 import dev.refundfence.app.support.OperatorProbe;
 import dev.refundfence.app.support.Purchase;
@@ -29,12 +28,12 @@ class ProviderFieldsIT {
                 {"dry_run":false,"caller":"%s","operation_key":"%s","payment_id":"%s","amount_minor":3000,"currency":"EUR",\
                 "provider_fields":{"refund_application_fee":false}}""".formatted(Purchase.CALLER, purchase.key("r"), purchase.id());
         var api = new OperatorProbe(SharedStack.STACK);
-        api.post(SharedStack.STACK.operators().first(), "/refunds", body);
+        api.post("/refunds", body);
         assertThat(api.get("/refunds/" + Purchase.CALLER + "/" + purchase.key("r"))
                         .body()
                         .get("sent_fields"))
                 .hasToString("{\"refund_application_fee\":false}");
-        DeskClient desk = DeclineFixture.desk();
+        DeskClient desk = SharedStack.desk();
 
         assertThat(desk.open("/desk?cause=held_approval").text()).contains("Keep our application fee");
         DeskClient.Page page = desk.open("/desk/approval" + query);
@@ -64,7 +63,7 @@ class ProviderFieldsIT {
                         .status())
                 .isEqualTo(201);
         assertThat(purchase.awaitDecision("r")).isEqualTo("manual_review");
-        DeskClient desk = DeclineFixture.desk();
+        DeskClient desk = SharedStack.desk();
 
         assertThat(desk.open("/desk/refund" + query).text())
                 .contains("Transfer to the seller cannot be reversed", "Reverse the transfer to the seller")
@@ -96,7 +95,7 @@ class ProviderFieldsIT {
 
         assertThat(separate.awaitDecision("r")).isEqualTo("manual_review");
         assertThat(separate.paid()).isZero();
-        assertThat(DeclineFixture.desk()
+        assertThat(SharedStack.desk()
                         .open("/desk/refund?caller=" + Purchase.CALLER + "&key=" + separate.key("r"))
                         .text())
                 .contains("Transfer to the seller cannot be reversed", "does not have an associated transfer");
@@ -117,7 +116,7 @@ class ProviderFieldsIT {
         Purchase.SHOP.post("/v1/refunds", purchase.key("r"), body.formatted(purchase.id()));
         assertThat(purchase.awaitDecision("r")).isEqualTo("failed");
 
-        assertThat(DeclineFixture.desk().open("/desk/refund" + query).text())
+        assertThat(SharedStack.desk().open("/desk/refund" + query).text())
                 .contains("cannot set such parameters")
                 .doesNotContain("Create a new refund");
     }

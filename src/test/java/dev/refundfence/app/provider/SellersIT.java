@@ -1,14 +1,12 @@
 package dev.refundfence.app.provider;
 
-import static dev.refundfence.app.support.DeclineFixture.CALLER;
-import static dev.refundfence.app.support.DeclineFixture.CLIENT;
 import static dev.refundfence.app.support.SharedStack.STACK;
 import static dev.refundfence.app.support.SharedStack.STRIPE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.desk.DeskClient;
-import dev.refundfence.app.support.DeclineFixture;
 import dev.refundfence.app.support.EndToEndTest;
+import dev.refundfence.app.support.PaymentScene;
 import dev.refundfence.app.support.SharedStack;
 import dev.refundfence.app.support.Shop;
 import dev.refundfence.client.HttpRefundClient;
@@ -26,6 +24,8 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class SellersIT {
 
+    private static final String CALLER = "rejections";
+
     private static final Money TICKET = new Money(4_500, "EUR");
 
     @AutoClose
@@ -33,7 +33,7 @@ class SellersIT {
 
     private final HttpRefundClient http =
             new HttpRefundClient(URI.create(STACK.applicationUrl()), CALLER, SharedStack.SECRET + CALLER);
-    private final DeskClient desk = DeclineFixture.desk();
+    private final DeskClient desk = SharedStack.desk();
 
     @Test
     void refund_waits_while_sellers_stripe_account_is_disconnected_then_succeeds() {
@@ -47,8 +47,8 @@ class SellersIT {
         SHOP.await(
                 "the caller's reason",
                 "gone",
-                () -> CLIENT.get("/v1/refunds/gone").body().toString().contains("seller_disconnected"));
-        assertThat(CLIENT.get("/v1/payments/gone").body().toString()).contains("\"seller\":\"acct_gone\"");
+                () -> SHOP.client().get("/v1/refunds/gone").body().toString().contains("seller_disconnected"));
+        assertThat(SHOP.client().get("/v1/payments/gone").body().toString()).contains("\"seller\":\"acct_gone\"");
         assertThat(desk.open("/desk").text()).contains("The seller is not connected");
         DeskClient.Page page = desk.open("/desk/refund?caller=" + CALLER + "&key=gone");
         assertThat(page.text()).contains("Ask the seller to reconnect", "Seller acct_gone");
@@ -61,12 +61,12 @@ class SellersIT {
     }
 
     @Test
-    void refund_waits_until_sellers_stripe_account_has_enough_funds() throws InterruptedException {
+    void refund_waits_until_sellers_stripe_account_has_enough_funds() {
         STRIPE.captureDirectCharge("acct_broke", "pi_broke", 4_500, "EUR", 0);
         STRIPE.captureDirectCharge("acct_broke", "pi_unregistered", 4_500, "EUR", 0);
         STRIPE.refundInDashboard("pi_unregistered", 100);
         STRIPE.emptySellerBalance("acct_broke");
-        var scene = new DeclineFixture(SHOP, "stripe", "broke", "pi_broke", 4_500);
+        var scene = new PaymentScene(SHOP, "stripe", "broke", "pi_broke", new Money(4_500, "EUR"));
 
         assertThat(lookUp("")).contains("seller is missing");
         assertThat(lookUp("acct_broke")).contains("The payment is now registered", "Seller acct_broke");

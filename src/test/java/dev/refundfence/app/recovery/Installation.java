@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.startup.DatabaseStartup;
 import dev.refundfence.app.support.Guide;
+import dev.refundfence.app.support.Http;
 import dev.refundfence.app.support.OperatorProbe;
 import dev.refundfence.client.Acceptance;
 import dev.refundfence.client.Cancellation;
@@ -29,6 +30,7 @@ import dev.refundfence.services.Waits;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;
+import java.net.http.HttpRequest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -43,7 +45,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionTimeoutException;
-import org.springframework.web.client.RestClient;
 
 /** The packaged application with fakes of Stripe and Adyen. It reaches its database through a router, so that the server can change. */
 final class Installation implements AutoCloseable {
@@ -207,10 +208,8 @@ final class Installation implements AutoCloseable {
 
     /** The body of a health endpoint, such as {@code /readiness}, whatever its status. */
     static String health(Instance instance, String path) {
-        return RestClient.create(instance.managementUrl())
-                .get()
-                .uri("/actuator/health" + path)
-                .exchange((request, response) -> response.bodyTo(String.class));
+        return Http.exchange(HttpRequest.newBuilder(URI.create(instance.managementUrl() + "/actuator/health" + path)))
+                .body();
     }
 
     /** The first value of the query's result, on the current primary. */

@@ -2,12 +2,13 @@ package dev.refundfence.app.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.app.intake.IntakeClient.Response;
-import dev.refundfence.app.support.DeclineFixture;
 import dev.refundfence.app.support.EndToEndTest;
+import dev.refundfence.app.support.Http.Response;
 import dev.refundfence.app.support.OperatorProbe;
+import dev.refundfence.app.support.PaymentScene;
 import dev.refundfence.app.support.SharedStack;
 import dev.refundfence.app.support.Shop;
+import dev.refundfence.app.support.TestSql;
 import dev.refundfence.engine.Engine;
 import dev.refundfence.engine.db.DatabaseLogin;
 import dev.refundfence.engine.db.Databases;
@@ -38,7 +39,7 @@ class LostRefundIT {
     private final OperatorProbe operators = new OperatorProbe(stack);
 
     @AutoClose
-    private final Shop shop = Shop.at(stack, DeclineFixture.CALLER);
+    private final Shop shop = Shop.at(stack, "rejections");
 
     @Autowired
     private DataLossDetector detector;
@@ -46,15 +47,14 @@ class LostRefundIT {
     /** Other classes share this database. */
     @AfterEach
     void resetRecoveryState() {
-        operators
-                .owner()
+        TestSql.owner(stack)
                 .sql("UPDATE recovery_state SET cause = NULL, detail = NULL")
                 .update();
     }
 
     @Test
-    void refund_lost_in_database_restore_is_not_paid_again() throws InterruptedException {
-        DeclineFixture refund = DeclineFixture.at(shop, "stripe", "lost-in-a-restore", 4_500);
+    void refund_lost_in_database_restore_is_not_paid_again() {
+        PaymentScene refund = PaymentScene.at(shop, "stripe", "lost-in-a-restore", 4_500);
         refund.ask();
         shop.awaitState(refund.name(), "succeeded");
 
@@ -77,8 +77,7 @@ class LostRefundIT {
     }
 
     private Response endRecoveryMode(String outcome) {
-        return operators.post(
-                stack.operators().first(), "/recovery/end", "{\"outcome\":\"" + outcome + "\",\"reason\":\"test\"}");
+        return operators.post("/recovery/end", "{\"outcome\":\"" + outcome + "\",\"reason\":\"test\"}");
     }
 
     private void deleteRefundAndHeartbeats(String key) {

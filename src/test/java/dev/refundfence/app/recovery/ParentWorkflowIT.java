@@ -4,9 +4,9 @@ import static dev.refundfence.app.recovery.Installation.PARTIAL;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 
-import dev.refundfence.app.intake.IntakeClient.Response;
 import dev.refundfence.app.recovery.Installation.TestRefund;
 import dev.refundfence.app.support.Guide;
+import dev.refundfence.app.support.Http.Response;
 import dev.refundfence.client.NewPayment;
 import dev.refundfence.client.NewRefund;
 import dev.refundfence.client.NoResponseException;

@@ -5,9 +5,10 @@ import static dev.refundfence.app.recovery.Installation.PARTIAL;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 
-import dev.refundfence.app.intake.IntakeClient.Response;
 import dev.refundfence.app.recovery.Installation.TestRefund;
 import dev.refundfence.app.support.Guide;
+import dev.refundfence.app.support.Http;
+import dev.refundfence.app.support.Http.Response;
 import dev.refundfence.app.support.OperatorProbe;
 import dev.refundfence.fake.FakeProvider.ContractViolation;
 import dev.refundfence.services.CondaForge;
@@ -15,7 +16,6 @@ import dev.refundfence.services.Instance;
 import dev.refundfence.services.MysqlNode;
 import java.io.IOException;
 import java.math.BigDecimal;
-import java.net.http.HttpClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDateTime;
@@ -226,11 +226,9 @@ class RestoreIT {
 
     /** The last item of the checklist. Adyen cannot resend a delivered webhook. */
     private void resendWebhooksAndUploadReport(Loss loss) throws IOException, InterruptedException {
-        try (HttpClient http = HttpClient.newHttpClient()) {
-            for (String event : installation.stripe.events()) {
-                assertThat(installation.stripe.signedWebhook(event).postTo(http, installation.webhookUrl("stripe")))
-                        .isBetween(200, 299);
-            }
+        for (String event : installation.stripe.events()) {
+            assertThat(Http.post(installation.stripe.signedWebhook(event), installation.webhookUrl("stripe")))
+                    .isBetween(200, 299);
         }
         List<TestRefund> atAdyen = loss.paid().stream()
                 .filter(refund -> refund.provider().equals("adyen"))

@@ -3,8 +3,8 @@ package dev.refundfence.app.recovery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.intake.IntakeClient;
-import dev.refundfence.app.intake.IntakeClient.Response;
 import dev.refundfence.app.support.EndToEndTest;
+import dev.refundfence.app.support.Http.Response;
 import dev.refundfence.app.support.SharedStack;
 import dev.refundfence.app.support.Shop;
 import dev.refundfence.services.Stack;
@@ -17,8 +17,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class ServerDownIT {
     private final Stack stack = SharedStack.STACK;
-    private final IntakeClient caller = new IntakeClient(
-            stack.applicationUrl(), stack.caller().caller(), stack.caller().secret());
+    private final IntakeClient caller = IntakeClient.of(stack);
 
     @AutoClose
     private final Shop shop = Shop.at(stack, stack.caller().caller());

@@ -4,14 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.support.EndToEndTest;
+import dev.refundfence.app.support.Http;
+import dev.refundfence.app.support.OperatorClient;
 import dev.refundfence.app.support.RawRequest;
 import dev.refundfence.app.support.SharedStack;
 import dev.refundfence.services.Stack;
 import java.io.ByteArrayInputStream;
-import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -43,18 +42,14 @@ class LoadBalancerIT {
 
     @Test
     void accepts_chunked_body_after_100_continue() throws Exception {
-        String[] password = RawRequest.password(STACK.operators().first()).split(": ", 2);
+
         byte[] body = "{\"no_such_field\":1}".getBytes(UTF_8);
-        var request = HttpRequest.newBuilder(URI.create(STACK.applicationUrl() + "/operator/v1/events/redrive"))
-                .headers(password[0], password[1], "Content-Type", "application/json")
+        var request = OperatorClient.of(STACK, STACK.operators().first())
+                .request("/operator/v1/events/redrive")
+                .header("Content-Type", "application/json")
                 .expectContinue(true)
                 .POST(HttpRequest.BodyPublishers.ofInputStream(() -> new ByteArrayInputStream(body)));
 
-        try (HttpClient http =
-                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
-            assertThat(http.send(request.build(), HttpResponse.BodyHandlers.ofString())
-                            .body())
-                    .contains("no_such_field");
-        }
+        assertThat(Http.exchange(request).body()).contains("no_such_field");
     }
 }

@@ -215,8 +215,7 @@ class RoutineOperationsIT {
         awaitHealthy();
         try (Shop shop = Shop.at(stack, stack.caller().caller())) {
             shop.capture(key, 10_000, "TWD");
-            var client = new IntakeClient(
-                    instance.url(), stack.caller().caller(), stack.caller().secret());
+            var client = IntakeClient.of(stack).at(instance);
             // A caller repeats a request that has met a killed connection.
             Waits.awaitUntil(
                     () -> "the refund " + key,

@@ -3,10 +3,10 @@ package dev.refundfence.app.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.support.EndToEndTest;
-import dev.refundfence.app.support.OperatorProbe;
 import dev.refundfence.app.support.PaymentScene;
 import dev.refundfence.app.support.SharedStack;
 import dev.refundfence.app.support.Shop;
+import dev.refundfence.app.support.TestSql;
 import dev.refundfence.core.Money;
 import dev.refundfence.services.Stack;
 import java.sql.Connection;
@@ -62,8 +62,8 @@ class DiskUseIT {
 
     private static PaymentScene requested() {
         String name = UUID.randomUUID().toString().replace("-", "");
-        var payment = new PaymentScene(SHOP, CALLER, name, new Money(10_000, "EUR"));
-        SharedStack.STRIPE.capture(payment.atStripe(), 10_000, "eur");
+        var payment = new PaymentScene(SHOP, name, new Money(10_000, "EUR"));
+        SharedStack.STRIPE.capture(payment.id(), 10_000, "eur");
         assertThat(payment.register("acct_1/test").status()).isEqualTo(201);
         String body = """
                 {"payment_id":"%s","amount_minor":3000,"currency":"EUR","reason":"The customer has returned the shoes",\
@@ -74,7 +74,7 @@ class DiskUseIT {
 
     /** The leaf pages of each table and its indexes. The files' sizes would mostly show the space that InnoDB reserves in advance. */
     private static Map<String, Long> bytesByTable() throws SQLException {
-        JdbcClient owner = new OperatorProbe(STACK).owner();
+        JdbcClient owner = TestSql.owner(STACK);
         owner.sql("SHOW TABLES")
                 .query(String.class)
                 .list()

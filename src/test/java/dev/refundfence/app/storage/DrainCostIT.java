@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.intake.IntakeClient;
 import dev.refundfence.app.support.EndToEndTest;
-import dev.refundfence.app.support.OperatorProbe;
 import dev.refundfence.app.support.SharedStack;
 import dev.refundfence.app.support.Shop;
+import dev.refundfence.app.support.TestSql;
 import dev.refundfence.fake.FakeStripe;
 import dev.refundfence.services.Stack;
 import org.junit.jupiter.api.AutoClose;
@@ -21,10 +21,9 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 class DrainCostIT {
     private static final Stack STACK = SharedStack.STACK;
     private static final FakeStripe STRIPE = SharedStack.STRIPE;
-    private static final JdbcClient DATABASE = new OperatorProbe(STACK).owner();
+    private static final JdbcClient DATABASE = TestSql.owner(STACK);
     private static final String CALLER = "costs";
-    private static final IntakeClient CLIENT =
-            new IntakeClient(STACK.applicationUrl(), CALLER, SharedStack.SECRET + CALLER);
+    private static final IntakeClient CLIENT = IntakeClient.of(STACK, CALLER);
     private static final long AMOUNT_MINOR = 100;
 
     @AutoClose
@@ -46,17 +45,12 @@ class DrainCostIT {
         String payment = "drain_" + refunds;
         long capturedMinor = refunds * AMOUNT_MINOR;
         STRIPE.capture("pi_" + payment, capturedMinor, "eur");
-        String registration = """
-                {"provider":"stripe","provider_payment_id":"pi_%s","captured_minor":%d,"currency":"EUR"}""";
-        assertThat(CLIENT.put("/v1/payments/" + payment, registration.formatted(payment, capturedMinor))
+        assertThat(CLIENT.register(payment, "stripe", "pi_" + payment, capturedMinor, "EUR")
                         .status())
                 .isEqualTo(201);
         shop.allowSendsTo("stripe", false);
         for (int i = 0; i < refunds; i++) {
-            assertThat(CLIENT.post(
-                                    "/v1/refunds",
-                                    payment + "_" + i,
-                                    IntakeClient.refundBody(payment, AMOUNT_MINOR, "EUR"))
+            assertThat(CLIENT.refund(payment + "_" + i, payment, AMOUNT_MINOR, "EUR")
                             .status())
                     .isEqualTo(201);
         }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.startup.DatabaseStartup;
 import dev.refundfence.app.stripe.StripeAccount;
-import dev.refundfence.app.support.OperatorProbe;
+import dev.refundfence.app.support.TestSql;
 import dev.refundfence.fake.FakeStripe;
 import dev.refundfence.services.Progress;
 import dev.refundfence.services.Stack;
@@ -43,7 +43,7 @@ class IdleSellersIT {
                         StripeAccount.at(stripe, StackPlan.temporary(folder).withoutLedger()),
                         DatabaseStartup::migrate);
                 var log = new StatementLog(stack)) {
-            JdbcClient owner = new OperatorProbe(stack).owner();
+            JdbcClient owner = TestSql.owner(stack);
             insertWaitingRefunds(owner);
             stack.application().start();
             // The first seconds also have the statements of the start.

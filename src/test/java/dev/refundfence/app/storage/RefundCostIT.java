@@ -9,10 +9,10 @@ import dev.refundfence.app.limits.RequestPools;
 import dev.refundfence.app.storage.StatementLog.Statement;
 import dev.refundfence.app.storage.StatementLog.Transaction;
 import dev.refundfence.app.support.EndToEndTest;
-import dev.refundfence.app.support.OperatorProbe;
 import dev.refundfence.app.support.PaymentRows;
 import dev.refundfence.app.support.SharedStack;
 import dev.refundfence.app.support.Shop;
+import dev.refundfence.app.support.TestSql;
 import dev.refundfence.fake.FakeStripe;
 import dev.refundfence.services.Stack;
 import java.sql.SQLException;
@@ -46,10 +46,9 @@ import tools.jackson.databind.json.JsonMapper;
 class RefundCostIT {
     private static final Stack STACK = SharedStack.STACK;
     private static final FakeStripe STRIPE = SharedStack.STRIPE;
-    private static final JdbcClient OWNER = new OperatorProbe(STACK).owner();
+    private static final JdbcClient OWNER = TestSql.owner(STACK);
     private static final String CALLER = "costs";
-    private static final IntakeClient CLIENT =
-            new IntakeClient(STACK.applicationUrl(), CALLER, SharedStack.SECRET + CALLER);
+    private static final IntakeClient CLIENT = IntakeClient.of(STACK, CALLER);
     private static final long CAPTURED = 1_000_000;
     private static final long AMOUNT = 100;
 
@@ -192,9 +191,7 @@ class RefundCostIT {
             SHOP.capture(name, CAPTURED, "EUR");
         } else {
             STRIPE.capture("pi_" + name, CAPTURED, "eur");
-            String payment = """
-                    {"provider":"stripe","provider_payment_id":"pi_%s","captured_minor":%d,"currency":"EUR"}""";
-            assertThat(CLIENT.put("/v1/payments/" + name, payment.formatted(name, CAPTURED))
+            assertThat(CLIENT.register(name, "stripe", "pi_" + name, CAPTURED, "EUR")
                             .status())
                     .isEqualTo(201);
         }
@@ -207,9 +204,7 @@ class RefundCostIT {
     }
 
     private static void ask(String key, String payment) {
-        assertThat(CLIENT.post("/v1/refunds", key, IntakeClient.refundBody(payment, AMOUNT, "EUR"))
-                        .status())
-                .isEqualTo(201);
+        assertThat(CLIENT.refund(key, payment, AMOUNT, "EUR").status()).isEqualTo(201);
     }
 
     /**

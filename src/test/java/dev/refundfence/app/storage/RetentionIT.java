@@ -4,13 +4,14 @@ import static dev.refundfence.app.cli.Commands.refunds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.cli.CommandFixture;
-import dev.refundfence.app.intake.IntakeClient.Response;
 import dev.refundfence.app.support.EndToEndTest;
+import dev.refundfence.app.support.Http.Response;
 import dev.refundfence.app.support.OperatorProbe;
 import dev.refundfence.app.support.PaymentRows;
 import dev.refundfence.app.support.PaymentScene;
 import dev.refundfence.app.support.SharedStack;
 import dev.refundfence.app.support.Shop;
+import dev.refundfence.app.support.TestSql;
 import dev.refundfence.core.Money;
 import dev.refundfence.fake.FakeStripe;
 import dev.refundfence.services.Stack;
@@ -55,7 +56,7 @@ class RetentionIT {
     void reusing_operation_key_after_retention_period_does_not_pay_again() {
         PaymentScene payment = refunded("expired");
 
-        OPERATORS.owner().sql("""
+        TestSql.owner(STACK).sql("""
                 UPDATE refund_jobs refund JOIN provider_observations response ON response.job_id = refund.id
                 SET refund.content_since = refund.content_since - INTERVAL 541 DAY,
                     response.content_since = response.content_since - INTERVAL 541 DAY
@@ -73,7 +74,7 @@ class RetentionIT {
         PaymentScene payment = registered("unsent");
         List<String> sent = new CopyOnWriteArrayList<>();
         STRIPE.observeRequestsAndResponses((request, response) -> {
-            if (request.method().equals("POST") && request.body().contains(payment.atStripe())) {
+            if (request.method().equals("POST") && request.body().contains(payment.id())) {
                 sent.add(request.body());
             }
         });
@@ -108,7 +109,7 @@ class RetentionIT {
         assertThat(repeated.status()).isEqualTo(200);
         assertThat(repeated.text("state")).isEqualTo("succeeded");
         assertThat(repeated.text("provider_refund_id"))
-                .isEqualTo(STRIPE.refundIds(payment.atStripe()).getFirst());
+                .isEqualTo(STRIPE.refundIds(payment.id()).getFirst());
         assertThat(ask(payment, 2_000).text("code")).isEqualTo("operation_key_conflict");
 
         assertThat(asCallerSeesIt(payment)).doesNotContain(NAME);
@@ -118,8 +119,8 @@ class RetentionIT {
     }
 
     private static PaymentScene registered(String name) {
-        var payment = new PaymentScene(SHOP, CALLER, "retention_" + name, new Money(10_000, "EUR"));
-        STRIPE.capture(payment.atStripe(), 10_000, "eur");
+        var payment = new PaymentScene(SHOP, "retention_" + name, new Money(10_000, "EUR"));
+        STRIPE.capture(payment.id(), 10_000, "eur");
         assertThat(payment.register("acct_1/test").status()).isEqualTo(201);
         return payment;
     }

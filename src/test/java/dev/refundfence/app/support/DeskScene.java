@@ -2,7 +2,6 @@ package dev.refundfence.app.support;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.app.intake.IntakeClient;
 import dev.refundfence.app.stripe.StripeAccount;
 import dev.refundfence.client.Acceptance;
 import dev.refundfence.client.NewRefund;
@@ -10,14 +9,12 @@ import dev.refundfence.core.Money;
 import dev.refundfence.engine.books.Payment;
 import dev.refundfence.fake.FakeProvider;
 import dev.refundfence.fake.FakeStripe;
-import dev.refundfence.services.SchemaAccess;
 import dev.refundfence.services.Stack;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /** Makes refunds at the shared stack's Stripe that wait for a person. The payment of {@code key} is {@code pay-<key>}. */
 public final class DeskScene implements AutoCloseable {
@@ -142,17 +139,12 @@ public final class DeskScene implements AutoCloseable {
     }
 
     public void dispute(String key, boolean open) {
-        IntakeClient client = new IntakeClient(stack.applicationUrl(), caller, SharedStack.SECRET + caller);
-        assertThat(client.post("/v1/payments/pay-" + key + "/dispute", null, "{\"disputed\":" + open + "}")
-                        .status())
-                .isEqualTo(200);
+        assertThat(shop.client().markDisputed("pay-" + key, open).status()).isEqualTo(200);
     }
 
     /** As the user who may change everything. */
     public JdbcClient sql() {
-        SchemaAccess access = stack.applicationSchema();
-        return TestSql.client(
-                new DriverManagerDataSource(access.url(), access.migrationUser(), access.migrationPassword()));
+        return TestSql.owner(stack);
     }
 
     /** Fills in and sends the form of a decision. */

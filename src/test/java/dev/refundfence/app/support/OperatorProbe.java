@@ -1,18 +1,13 @@
 package dev.refundfence.app.support;
 
+import static dev.refundfence.app.support.OperatorClient.ROOT;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.app.intake.IntakeClient;
-import dev.refundfence.app.intake.IntakeClient.Response;
+import dev.refundfence.app.support.Http.Response;
 import dev.refundfence.services.Stack;
 import dev.refundfence.services.StackOperators.Operator;
-import java.net.URI;
-import java.net.http.HttpRequest;
-import java.nio.charset.StandardCharsets;
-import org.springframework.http.HttpHeaders;
-import org.springframework.jdbc.core.simple.JdbcClient;
 
-/** The stack's two operators at the operator API, and what their tests must wait for. The first proposes, the second approves. */
+/** The stack's two operators at the operator API, and what their tests must wait for. The first proposes, the second approves. Paths are relative to {@code /operator/v1}. */
 public record OperatorProbe(Stack stack) {
 
     private static final String HINTS = """
@@ -20,26 +15,37 @@ public record OperatorProbe(Stack stack) {
                 UNION ALL SELECT caller, payment_id, overdue FROM read_requests JOIN payments USING (provider, provider_account, provider_payment_id)
             ) o WHERE NOT o.overdue""";
 
+    private OperatorClient first() {
+        return OperatorClient.of(stack, stack.operators().first());
+    }
+
+    private OperatorClient second() {
+        return OperatorClient.of(stack, stack.operators().second());
+    }
+
     public Response get(String path) {
-        return IntakeClient.send(request(stack.operators().first(), path));
+        return first().get(ROOT + path);
     }
 
     public Response put(String path, String body) {
-        return IntakeClient.send(request(stack.operators().first(), path)
-                .header("Content-Type", "application/json")
-                .PUT(HttpRequest.BodyPublishers.ofString(body)));
+        return first().put(ROOT + path, body);
+    }
+
+    public Response post(String path, String body) {
+        return first().post(ROOT + path, body);
     }
 
     public Response post(Operator operator, String path, String body) {
-        return IntakeClient.send(request(operator, path)
-                .header("Content-Type", "application/json")
-                .POST(HttpRequest.BodyPublishers.ofString(body)));
+        return OperatorClient.of(stack, operator).post(ROOT + path, body);
     }
 
     public Response upload(String path, String csv) {
-        return IntakeClient.send(request(stack.operators().first(), path)
-                .header("Content-Type", "text/csv")
-                .POST(HttpRequest.BodyPublishers.ofString(csv)));
+        return first().upload(ROOT + path, "text/csv", csv);
+    }
+
+    /** The second operator approves what waits at this path of a refund or payment. The response may be an error. */
+    public Response approveAsShown(String path) {
+        return second().approveAsShown(ROOT + path);
     }
 
     public void pause(String provider) {
@@ -60,7 +66,6 @@ public record OperatorProbe(Stack stack) {
     public Response propose(String caller, String key, String resolution, String moreFields) {
         String version = get("/refunds/" + caller + "/" + key).text("version");
         return post(
-                stack.operators().first(),
                 "/reviews/" + caller + "/" + key + "/resolutions",
                 "{\"resolution\":\"%s\",\"version\":\"%s\",\"evidence\":\"ticket\",\"reason\":\"seen\"%s}"
                         .formatted(resolution, version, moreFields));
@@ -96,9 +101,7 @@ public record OperatorProbe(Stack stack) {
         String body = """
                 {"resolution":"dismiss_outflow","outflow":%d,"version":"%s","evidence":"the dashboard","reason":"a typo"}""";
         Response last = post(
-                stack.operators().first(),
-                payment + "/resolutions",
-                body.formatted(outflow, get(payment).text("version")));
+                payment + "/resolutions", body.formatted(outflow, get(payment).text("version")));
         if (last.text("status").equals("awaiting_approval")) {
             last = answer(last, "dismiss " + amount);
         }
@@ -107,15 +110,12 @@ public record OperatorProbe(Stack stack) {
 
     /** The second operator approves the proposal. The response may be an error. */
     public Response answer(Response proposal, String effect) {
-        return post(
-                stack.operators().second(),
-                "/resolutions/" + proposal.body().path("id").asLong() + "/approve",
-                "{\"effect\":\"" + effect + "\"}");
+        return second().approve(proposal.id(), effect);
     }
 
     /** How many outflows have a hint that is being looked up. */
     public long hints() {
-        return owner().sql(HINTS).query(Long.class).single();
+        return TestSql.owner(stack).sql(HINTS).query(Long.class).single();
     }
 
     /** Waits until no hint about the payment is being looked up, and each of its refunds is closed, held or in review. */
@@ -128,19 +128,10 @@ public record OperatorProbe(Stack stack) {
         // One statement, because the end of a lookup can reopen a review.
         String busy = "SELECT (" + HINTS + " AND o.caller = ? AND o.payment_id = ?) + (SELECT COUNT(*) FROM refund_jobs"
                 + " WHERE caller = ? AND payment_id = ? AND state IN ('ready', 'running') AND waits_for NOT LIKE 'held%')";
-        return owner().sql(busy)
+        return TestSql.owner(stack)
+                .sql(busy)
                 .params(caller, payment, caller, payment)
                 .query(Long.class)
                 .single();
-    }
-
-    public JdbcClient owner() {
-        return TestSql.client(Invariants.asOwner(stack.applicationSchema()));
-    }
-
-    private HttpRequest.Builder request(Operator operator, String path) {
-        String login = HttpHeaders.encodeBasicAuth(operator.name(), operator.secret(), StandardCharsets.UTF_8);
-        return HttpRequest.newBuilder(URI.create(stack.applicationUrl() + "/operator/v1" + path))
-                .header("Authorization", "Basic " + login);
     }
 }

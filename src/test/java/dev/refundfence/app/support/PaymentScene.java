@@ -3,43 +3,73 @@ package dev.refundfence.app.support;
 import static dev.refundfence.app.cli.Commands.refunds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.app.desk.DeskClient;
 import dev.refundfence.app.intake.IntakeClient;
-import dev.refundfence.app.intake.IntakeClient.Response;
 import dev.refundfence.app.stripe.StripeAccount;
+import dev.refundfence.app.support.Http.Response;
 import dev.refundfence.core.Money;
+import dev.refundfence.fake.FakeProvider;
 import dev.refundfence.fake.FakeStripe;
 import dev.refundfence.services.Stack;
-import dev.refundfence.services.StackOperators.Operator;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.UUID;
-import java.util.function.Function;
+import java.util.concurrent.atomic.AtomicLong;
 
-/** One payment at the shared stack's Stripe. Its name is also the key of its first refund. */
-public record PaymentScene(Shop shop, String caller, String name, Money captured) {
+/**
+ * A shop's payment at one of the shared stack's fake providers. The methods that mention Stripe work only there.
+ *
+ * @param name the shop's id of the payment, and the key of its first refund
+ * @param id the provider's id of the payment
+ */
+public record PaymentScene(Shop shop, String provider, String name, String id, Money captured) {
 
     private static final Stack STACK = SharedStack.STACK;
     private static final FakeStripe STRIPE = SharedStack.STRIPE;
     private static final OperatorProbe OPERATORS = new OperatorProbe(STACK);
 
-    public String atStripe() {
-        return "pi_" + name;
+    // Above the numbers that other classes give their payments.
+    private static final AtomicLong PAYMENTS = new AtomicLong(7_200);
+
+    /** A payment at Stripe that is neither captured nor registered yet. */
+    public PaymentScene(Shop shop, String name, Money captured) {
+        this(shop, "stripe", name, "pi_" + name, captured);
+    }
+
+    /** Captures and registers a payment in EUR. */
+    public static PaymentScene at(Shop shop, String provider, String name, long minor) {
+        FakeProvider fake = SharedStack.fake(provider);
+        String id = fake.paymentId(PAYMENTS.incrementAndGet());
+        fake.capture(id, minor, "EUR");
+        assertThat(shop.client().register(name, provider, id, minor, "EUR").status())
+                .isEqualTo(201);
+        return new PaymentScene(shop, provider, name, id, new Money(minor, "EUR"));
+    }
+
+    public FakeProvider fake() {
+        return SharedStack.fake(provider);
     }
 
     public IntakeClient client() {
-        return new IntakeClient(STACK.applicationUrl(), caller, SharedStack.SECRET + caller);
+        return shop.client();
     }
 
     public Response register(String account) {
         return client().put("/v1/payments/" + name, """
-                {"provider":"stripe","provider_account":"%s","provider_payment_id":"%s","captured_minor":%d,"currency":"%s"}\
+                {"provider":"%s","provider_account":"%s","provider_payment_id":"%s","captured_minor":%d,"currency":"%s"}\
                 """.formatted(
-                        account, atStripe(), captured.minor(), captured.currency()));
+                        provider, account, id, captured.minor(), captured.currency()));
     }
 
     public Response ask(String key, long minor) {
-        return client().post("/v1/refunds", key, IntakeClient.refundBody(name, minor, captured.currency()));
+        return client().refund(key, name, minor, captured.currency());
+    }
+
+    /** Asks for the whole amount as the first refund, which must be accepted. */
+    public void ask() {
+        assertThat(ask(name, captured.minor()).status()).isEqualTo(201);
     }
 
     /** Asks for the first refund, and waits until it is in that state. */
@@ -50,42 +80,40 @@ public record PaymentScene(Shop shop, String caller, String name, Money captured
 
     /** The first operator asks for the first refund. */
     public void operatorAsks(long minor) {
-        Response asked = OPERATORS.post(
-                STACK.operators().first(), "/refunds", """
+        Response asked = OPERATORS.post("/refunds", """
                 {"dry_run":false,"caller":"%s","operation_key":"%s","payment_id":"%2$s","amount_minor":%d,\
-                "currency":"%s","reason":"goodwill"}""".formatted(caller, name, minor, captured.currency()));
+                "currency":"%s","reason":"goodwill"}""".formatted(shop.caller, name, minor, captured.currency()));
         assertThat(asked.text("status")).as("%s", asked.body()).isEqualTo("accepted");
     }
 
     /** The second operator approves the first refund, which must wait for that. */
     public void approve() {
-        decide(STACK.operators().second(), "/approve", shown -> "{\"effect\":\"" + shown.text("effect") + "\"}");
+        assertThat(OPERATORS
+                        .approveAsShown("/refunds/" + shop.caller + "/" + name)
+                        .status())
+                .isEqualTo(200);
     }
 
     /** Rejects the first refund, which must wait for an approval. */
     public void reject() {
-        decide(STACK.operators().first(), "/reject", shown -> "{\"reason\":\"a mistake\"}");
-    }
-
-    private void decide(Operator operator, String decision, Function<Response, String> body) {
-        Response shown = OPERATORS.get("/refunds/" + caller + "/" + name);
-        String path = "/resolutions/" + shown.body().path("proposal");
-        assertThat(OPERATORS.post(operator, path + decision, body.apply(shown)).status())
+        String proposal = OPERATORS.get("/refunds/" + shop.caller + "/" + name).text("proposal");
+        assertThat(OPERATORS
+                        .post("/resolutions/" + proposal + "/reject", "{\"reason\":\"a mistake\"}")
+                        .status())
                 .isEqualTo(200);
     }
 
     public Response propose(String resolution, String moreFields) {
-        return OPERATORS.propose(caller, name, resolution, moreFields);
+        return OPERATORS.propose(shop.caller, name, resolution, moreFields);
     }
 
     public void awaitRest() {
-        OPERATORS.awaitRest(shop, caller, name);
+        OPERATORS.awaitRest(shop, shop.caller, name);
     }
 
     /** Moves the first refund's calls into the past; {@code ago} is an SQL interval. */
     public void backdateCalls(String ago) {
-        OPERATORS
-                .owner()
+        TestSql.owner(STACK)
                 .sql(("UPDATE refund_attempts SET claimed_at = claimed_at - INTERVAL %1$s,"
                                 + " called_at = called_at - INTERVAL %1$s WHERE job_id = ?")
                         .formatted(ago))
@@ -94,26 +122,57 @@ public record PaymentScene(Shop shop, String caller, String name, Money captured
         shop.backdateFirstSend(name, ago);
     }
 
+    /** The bodies of the provider's events about this payment, oldest first. */
+    public List<String> events() {
+        return fake().events().stream().filter(event -> event.contains(id)).toList();
+    }
+
+    /** Waits for the provider's event with this number, counted from 1, and delivers it. */
+    public void deliverEvent(int number) {
+        shop.await("event " + number, name, () -> events().size() >= number);
+        deliver(events().get(number - 1));
+    }
+
+    public void deliver(String event) {
+        SharedStack.deliver(provider, event);
+    }
+
+    /** Waits until the refund has closed or is in review, and returns its state with the reason. */
+    public String awaitDecision() {
+        shop.await("a decision", name, () -> !shop.state(name).matches("ready|running"));
+        return shop.stateAndReason(name);
+    }
+
+    /** The text of the refund's page. */
+    public String page(DeskClient desk) {
+        return desk.open("/desk/refund?caller=" + shop.caller + "&key=" + name).text();
+    }
+
+    /** What the provider has paid or is paying. */
+    public List<Long> moved() {
+        return fake().paidOrPendingAmounts(id);
+    }
+
     /** Sends Stripe's event about the payment's last refund. */
     public void tell(String type) {
-        send(STRIPE.latestRefundEventJson("evt_" + UUID.randomUUID(), type, atStripe()));
+        send(STRIPE.latestRefundEventJson("evt_" + UUID.randomUUID(), type, id));
     }
 
     /** The customer's bank returns the refunds, and Stripe says so. */
     public void comesBack() {
-        STRIPE.setStatusOfAllRefunds(atStripe(), "failed");
+        STRIPE.setStatusOfAllRefunds(id, "failed");
         tell("refund.failed");
         shop.awaitState(name, "returned");
         awaitRest();
     }
 
-    /** Gives the whole payment a dispute in this status, and sends its event. */
+    /** Gives the whole payment a dispute in this status, and sends Stripe's event. */
     public void dispute(String change, String status) {
-        STRIPE.dispute(atStripe(), status);
+        STRIPE.dispute(id, status);
         send("""
                 {"id":"evt_%1$s_%2$s","created":1796040000,"type":"charge.dispute.%1$s","data":{"object":{"id":"dp_%2$s",
                 "object":"dispute","amount":%3$d,"currency":"eur","payment_intent":"%2$s","status":"%4$s"}}}
-                """.formatted(change, atStripe(), captured.minor(), status));
+                """.formatted(change, id, captured.minor(), status));
     }
 
     /** Uploads a file whose only line says that the first refund was paid under an id that Stripe does not have. */
@@ -133,17 +192,16 @@ public record PaymentScene(Shop shop, String caller, String name, Money captured
         Response payment = client().get("/v1/payments/" + name);
         return "Stripe moved %s, refunded %s, outside %s, refundable %s"
                 .formatted(
-                        STRIPE.paidOrPendingAmounts(atStripe()),
+                        moved(),
                         payment.text("refunded_minor"),
                         payment.text("external_minor"),
                         payment.text("refundable_minor"));
     }
 
     private String column(String column) {
-        return OPERATORS
-                .owner()
+        return TestSql.owner(STACK)
                 .sql("SELECT " + column + " FROM refund_jobs WHERE caller = ? AND operation_key = ?")
-                .params(caller, name)
+                .params(shop.caller, name)
                 .query(String.class)
                 .single();
     }

@@ -3,13 +3,11 @@ package dev.refundfence.app.support;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.intake.IntakeClient;
-import dev.refundfence.app.intake.IntakeClient.Response;
+import dev.refundfence.app.support.Http.Response;
 import dev.refundfence.fake.FakeProvider;
 import dev.refundfence.fake.Request;
 import dev.refundfence.services.Stack;
 import java.math.BigDecimal;
-import java.net.URI;
-import java.net.http.HttpClient;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -27,10 +25,7 @@ public record Purchase(String provider, String id) {
 
     private static final Stack STACK = SharedStack.STACK;
     private static final OperatorProbe OPERATORS = new OperatorProbe(STACK);
-    public static final IntakeClient SHOP =
-            new IntakeClient(STACK.applicationUrl(), CALLER, SharedStack.SECRET + CALLER);
-    private static final HttpClient HTTP =
-            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    public static final IntakeClient SHOP = IntakeClient.of(STACK, CALLER);
     // Above the numbers that other classes give their payments.
     private static final AtomicLong PAYMENTS = new AtomicLong(500_000);
 
@@ -40,7 +35,7 @@ public record Purchase(String provider, String id) {
     }
 
     private static Purchase capture(String provider, long minor) {
-        var purchase = new Purchase(provider, fake(provider).paymentId(PAYMENTS.incrementAndGet()));
+        var purchase = new Purchase(provider, SharedStack.fake(provider).paymentId(PAYMENTS.incrementAndGet()));
         purchase.fake().capture(purchase.id, minor, "EUR");
         return purchase;
     }
@@ -52,10 +47,7 @@ public record Purchase(String provider, String id) {
 
     public static Purchase at(String provider, long capturedMinor) {
         Purchase purchase = capture(provider, capturedMinor);
-        String body = """
-                {"provider":"%s","provider_payment_id":"%s","captured_minor":%d,"currency":"EUR"}""";
-        Response registered =
-                SHOP.put("/v1/payments/" + purchase.id, body.formatted(provider, purchase.id, capturedMinor));
+        Response registered = SHOP.register(purchase.id, provider, purchase.id, capturedMinor, "EUR");
         assertThat(registered.status()).as("%s", registered.body()).isEqualTo(201);
         return purchase;
     }
@@ -67,12 +59,8 @@ public record Purchase(String provider, String id) {
 
     // The provider
 
-    public static FakeProvider fake(String provider) {
-        return provider.equals("stripe") ? SharedStack.STRIPE : SharedStack.OTHERS.get(provider);
-    }
-
     public FakeProvider fake() {
-        return fake(provider);
+        return SharedStack.fake(provider);
     }
 
     /** The sum of the refunds that the provider has paid or is paying, whoever asked for them. */
@@ -103,14 +91,16 @@ public record Purchase(String provider, String id) {
                 .getLast();
     }
 
-    public void deliver(String event) throws InterruptedException {
-        assertThat(fake().signedWebhook(event)
-                        .postTo(HTTP, URI.create(STACK.applicationUrl() + "/webhooks/" + provider)))
-                .isBetween(200, 204);
+    public void deliver(String event) {
+        SharedStack.deliver(provider, event);
+    }
+
+    public void deliverLastEvent() {
+        deliver(lastEvent());
     }
 
     /** Opens or changes the payment's dispute, and delivers the event. {@code status} is the provider's name for it. */
-    public void reportDispute(String status) throws InterruptedException {
+    public void reportDispute(String status) {
         fake().dispute(id, status);
         // Adyen's later events name only the dispute, whose id ends as the payment's does.
         deliver(fake().events().stream()
@@ -126,7 +116,7 @@ public record Purchase(String provider, String id) {
     }
 
     public Response request(String refund, long minor) {
-        return SHOP.post("/v1/refunds", key(refund), IntakeClient.refundBody(id, minor, "EUR"));
+        return SHOP.refund(key(refund), id, minor, "EUR");
     }
 
     /** Requests a refund, which must be accepted. */
@@ -140,9 +130,7 @@ public record Purchase(String provider, String id) {
     }
 
     public void markDisputed(boolean disputed) {
-        assertThat(SHOP.post("/v1/payments/" + id + "/dispute", null, "{\"disputed\":" + disputed + "}")
-                        .status())
-                .isEqualTo(200);
+        assertThat(SHOP.markDisputed(id, disputed).status()).isEqualTo(200);
     }
 
     public Response payment() {
@@ -192,7 +180,6 @@ public record Purchase(String provider, String id) {
 
     public Response proposeForPayment(String resolution, String moreFields) {
         return OPERATORS.post(
-                STACK.operators().first(),
                 "/payments/" + CALLER + "/" + id + "/resolutions",
                 "{\"resolution\":\"%s\",\"version\":\"%s\",\"evidence\":\"ticket\",\"reason\":\"seen\"%s}"
                         .formatted(resolution, paymentForOperators().text("version"), moreFields));

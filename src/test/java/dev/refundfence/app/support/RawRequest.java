@@ -8,7 +8,6 @@ import java.io.UncheckedIOException;
 import java.net.Socket;
 import java.net.URI;
 import java.net.URLEncoder;
-import java.util.Base64;
 import java.util.regex.Pattern;
 
 /** A request on a socket of its own, whose body may stay unfinished. */
@@ -42,8 +41,7 @@ public final class RawRequest implements AutoCloseable {
 
     /** The header that logs in at the operator API. */
     public static String password(Operator operator) {
-        String both = operator.name() + ":" + operator.secret();
-        return "Authorization: Basic " + Base64.getEncoder().encodeToString(both.getBytes(ISO_8859_1));
+        return "Authorization: " + OperatorClient.basic(operator.name(), operator.secret());
     }
 
     /** Logs in at the desk, and returns the header with the session's cookie. */

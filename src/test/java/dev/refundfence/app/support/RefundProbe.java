@@ -1,7 +1,5 @@
 package dev.refundfence.app.support;
 
-import dev.refundfence.services.SchemaAccess;
-import dev.refundfence.services.Stack;
 import dev.refundfence.services.Waits;
 import io.temporal.api.common.v1.WorkflowExecution;
 import io.temporal.api.history.v1.HistoryEvent;
@@ -11,21 +9,18 @@ import io.temporal.api.workflowservice.v1.PauseActivityRequest;
 import io.temporal.api.workflowservice.v1.ResetWorkflowExecutionRequest;
 import io.temporal.api.workflowservice.v1.UnpauseActivityRequest;
 import io.temporal.client.WorkflowClient;
-import io.temporal.client.WorkflowClientOptions;
 import io.temporal.client.WorkflowNotFoundException;
 import io.temporal.client.WorkflowStub;
 import io.temporal.serviceclient.WorkflowServiceStubs;
-import io.temporal.serviceclient.WorkflowServiceStubsOptions;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /** Observes one caller's refunds across database outages, and removes their holders, runs and connections on request. */
-public final class RefundProbe implements AutoCloseable {
+public final class RefundProbe {
 
     private static final Duration UNTIL_REST = Duration.ofMinutes(3);
     /** How often to retry after a lock timeout of half a minute. */
@@ -37,24 +32,13 @@ public final class RefundProbe implements AutoCloseable {
     private final WorkflowServiceStubs stubs;
     private final WorkflowClient workflows;
 
-    public RefundProbe(Stack stack) {
-        this(stack, stack.caller().caller());
-    }
-
-    public RefundProbe(Stack stack, String caller) {
-        SchemaAccess schema = stack.applicationSchema();
-        this.caller = caller;
-        // No pool, because pooled connections would not survive a killed server.
-        owner = TestSql.client(Invariants.asOwner(schema));
-        application = TestSql.client(new DriverManagerDataSource(schema.url(), schema.user(), schema.password()));
-        stubs = WorkflowServiceStubs.newServiceStubs(WorkflowServiceStubsOptions.newBuilder()
-                .setTarget(stack.temporal().address())
-                .build());
-        workflows = WorkflowClient.newInstance(
-                stubs,
-                WorkflowClientOptions.newBuilder()
-                        .setNamespace(stack.temporal().namespace())
-                        .build());
+    /** Uses the shop's connection to Temporal, so it works until the shop is closed. */
+    public RefundProbe(Shop shop) {
+        caller = shop.caller;
+        owner = TestSql.owner(shop.stack);
+        application = shop.updates;
+        workflows = shop.temporal;
+        stubs = workflows.getWorkflowServiceStubs();
     }
 
     /**
@@ -227,10 +211,5 @@ public final class RefundProbe implements AutoCloseable {
         } catch (DataAccessException goneAlready) {
             // The connection was closed between the two statements.
         }
-    }
-
-    @Override
-    public void close() {
-        stubs.shutdown();
     }
 }

@@ -1,11 +1,15 @@
 package dev.refundfence.app.support;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.app.desk.DeskClient;
 import dev.refundfence.app.startup.DatabaseStartup;
 import dev.refundfence.app.stripe.StripeAccount;
 import dev.refundfence.core.Money;
 import dev.refundfence.fake.FakeAdyen;
 import dev.refundfence.fake.FakeProvider;
 import dev.refundfence.fake.FakeStripe;
+import dev.refundfence.fake.Webhook;
 import dev.refundfence.http.webhook.Receiver;
 import dev.refundfence.services.Folders;
 import dev.refundfence.services.Progress;
@@ -14,6 +18,7 @@ import dev.refundfence.services.StackOperators.Operator;
 import dev.refundfence.services.StackPlan;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -156,6 +161,25 @@ public final class SharedStack {
     }
 
     private SharedStack() {}
+
+    /** A new session of the second operator. */
+    public static DeskClient desk() {
+        return DeskClient.of(STACK, STACK.operators().second());
+    }
+
+    public static FakeProvider fake(String provider) {
+        return provider.equals("stripe") ? STRIPE : OTHERS.get(provider);
+    }
+
+    /** Sends one of the fake's events as a signed webhook, which must be acknowledged. The fakes send none by themselves. */
+    public static void deliver(String provider, String event) {
+        assertThat(post(provider, fake(provider).signedWebhook(event))).isBetween(200, 204);
+    }
+
+    /** Sends a webhook, and returns the HTTP status. */
+    public static int post(String provider, Webhook webhook) {
+        return Http.post(webhook, URI.create(STACK.applicationUrl() + "/webhooks/" + provider));
+    }
 
     private static Map<String, String> account(int index, Operator operator, String roles) {
         String prefix = "REFUNDS_OPERATORS_" + index;

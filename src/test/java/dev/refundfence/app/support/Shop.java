@@ -2,6 +2,7 @@ package dev.refundfence.app.support;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.app.cli.SigningInterceptor;
+import dev.refundfence.app.intake.IntakeClient;
 import dev.refundfence.client.RefundClient;
 import dev.refundfence.core.Caller;
 import dev.refundfence.core.Money;
@@ -24,6 +25,7 @@ import io.temporal.client.WorkflowClientOptions;
 import io.temporal.serviceclient.WorkflowServiceStubs;
 import io.temporal.serviceclient.WorkflowServiceStubsOptions;
 import java.net.URI;
+import java.net.http.HttpRequest;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -41,17 +43,19 @@ public final class Shop implements AutoCloseable {
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
-    private final String caller;
+    final Stack stack;
+    final String caller;
     private final HikariDataSource pool;
     private final JdbcClient ours;
     public final JdbcClient updates;
     private final RestClient ledger;
-    private final RestClient application;
+    private final IntakeClient client;
     private final WorkflowServiceStubs stubs;
     private final RefundClient refunds;
     public final WorkflowClient temporal;
 
     private Shop(String caller, Stack stack) {
+        this.stack = stack;
         this.caller = caller;
         SchemaAccess access = stack.applicationSchema();
         pool = Databases.pool(new DatabaseLogin(access.url(), access.user(), access.password()), "shop", 2);
@@ -64,7 +68,7 @@ public final class Shop implements AutoCloseable {
                 .requestInterceptor(
                         new SigningInterceptor(new Signer("refunds", SigningSecret.of(stack.ledgerSecret()))))
                 .build();
-        application = RestClient.create(stack.applicationUrl());
+        client = IntakeClient.of(stack, caller);
         stubs = WorkflowServiceStubs.newServiceStubs(WorkflowServiceStubsOptions.newBuilder()
                 .setTarget(stack.temporal().address())
                 .build());
@@ -73,16 +77,22 @@ public final class Shop implements AutoCloseable {
                 WorkflowClientOptions.newBuilder()
                         .setNamespace(stack.temporal().namespace())
                         .build());
-        String secret = caller.equals(stack.caller().caller()) ? stack.caller().secret() : SharedStack.SECRET + caller;
-        refunds = new TemporalRefundClient(temporal, URI.create(stack.applicationUrl()), caller, secret);
+
+        refunds = new TemporalRefundClient(temporal, URI.create(stack.applicationUrl()), caller, client.secret());
     }
 
     public static Shop at(Stack stack, String caller) {
         return new Shop(caller, stack);
     }
 
+    /** The caller's client over Temporal. */
     public RefundClient refunds() {
         return refunds;
+    }
+
+    /** The caller's client over HTTP. */
+    public IntakeClient client() {
+        return client;
     }
 
     /** Captures a payment at the ledger and registers it with the application. */
@@ -382,19 +392,14 @@ public final class Shop implements AutoCloseable {
 
     /** Sends the application a webhook with a forged signature; returns the response's status and code. */
     public String webhook(String provider, String body) {
-        return application
-                .post()
-                .uri("/webhooks/{provider}", provider)
-                .header("webhook-id", "forged-1")
-                .header("webhook-timestamp", Long.toString(Instant.now().getEpochSecond()))
-                .header("webhook-signature", "v1,Zm9yZ2Vk")
-                .contentType(MediaType.APPLICATION_JSON)
-                .body(body)
-                .exchange((request, response) -> response.getStatusCode().value() + " "
-                        + response.bodyTo(Problem.class).code());
+        return Http.send(HttpRequest.newBuilder(URI.create(client.url() + "/webhooks/" + provider))
+                        .header("webhook-id", "forged-1")
+                        .header("webhook-timestamp", Long.toString(Instant.now().getEpochSecond()))
+                        .header("webhook-signature", "v1,Zm9yZ2Vk")
+                        .header("Content-Type", "application/json")
+                        .POST(HttpRequest.BodyPublishers.ofString(body)))
+                .brief();
     }
-
-    public record Problem(String code) {}
 
     record Page(List<Item> items) {}
 

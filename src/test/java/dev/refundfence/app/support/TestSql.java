@@ -1,5 +1,6 @@
 package dev.refundfence.app.support;
 
+import dev.refundfence.services.Stack;
 import javax.sql.DataSource;
 import org.springframework.dao.CannotAcquireLockException;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -12,6 +13,11 @@ public final class TestSql {
     private static final int MAX_TRIES = 20;
 
     private TestSql() {}
+
+    /** As the user who may change everything. It has no pool, so it survives a killed server. */
+    public static JdbcClient owner(Stack stack) {
+        return client(Invariants.asOwner(stack.applicationSchema()));
+    }
 
     /**
      * A client that repeats an update which MySQL has rolled back to end a deadlock. A test's update does not keep to the application's

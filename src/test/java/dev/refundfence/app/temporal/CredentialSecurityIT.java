@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.refundfence.app.support.EndToEndTest;
+import dev.refundfence.app.support.Http;
 import dev.refundfence.app.support.SharedStack;
 import dev.refundfence.app.support.Shop;
 import dev.refundfence.client.CredentialsRejectedException;
@@ -23,6 +24,7 @@ import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.Socket;
 import java.net.URI;
+import java.net.http.HttpRequest;
 import java.nio.file.Files;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
@@ -111,16 +113,13 @@ class CredentialSecurityIT {
     void bearer_token_requires_https_and_is_limited_to_one_caller(String typo, String header, String answer) {
         victim.capture("loot-5", 1500, "TWD");
 
-        assertThat(RestClient.create(SharedStack.STACK.applicationUrl())
-                        .get()
-                        .uri("/v1/payments/loot-5")
-                        .header(
-                                "Authorization",
-                                "Bearer " + SharedStack.STACK.caller().bearerKey() + typo)
-                        .header(header, "203.0.113.7")
-                        .<String>exchange(
-                                (request, response) -> response.getStatusCode().value() + " "
-                                        + response.bodyTo(Shop.Problem.class).code()))
+        assertThat(Http.send(HttpRequest.newBuilder(
+                                        URI.create(SharedStack.STACK.applicationUrl() + "/v1/payments/loot-5"))
+                                .header(
+                                        "Authorization",
+                                        "Bearer " + SharedStack.STACK.caller().bearerKey() + typo)
+                                .header(header, "203.0.113.7"))
+                        .brief())
                 .isEqualTo(answer);
     }
 

@@ -12,6 +12,7 @@ import dev.refundfence.app.intake.IntakeClient;
 import dev.refundfence.app.startup.DatabaseStartup;
 import dev.refundfence.app.stripe.StripeAccount;
 import dev.refundfence.app.support.Guide;
+import dev.refundfence.app.support.Http;
 import dev.refundfence.app.support.InJvmApplication;
 import dev.refundfence.app.support.Shop;
 import dev.refundfence.core.Money;
@@ -393,11 +394,11 @@ class RunOutcomesIT {
                 .withPayment(new PaymentRequest("stripe", null, paymentId, null, null, null, null));
     }
 
-    private IntakeClient.Response requestOverHttp() {
+    private Http.Response requestOverHttp() {
         String body = """
                 {"payment_id": "%s", "amount_minor": 1000, "currency": "EUR",
                  "payment": {"provider": "stripe", "provider_payment_id": "%s"}}""".formatted(payment, payment);
-        return new IntakeClient(stack.applicationUrl(), "shop", stack.caller().secret()).post("/v1/refunds", key, body);
+        return IntakeClient.of(stack).post("/v1/refunds", key, body);
     }
 
     private WorkflowStub startPaused() {

@@ -98,8 +98,7 @@ class StartWorkflowIT {
         SHOP.capture("misspelled", 8_400, "TWD");
         WorkflowStub stuck =
                 start(SHOP.temporal, "refund", RefundRequest.of(CALLER, "misspelled", "misspelled", 1_000, "TWD"));
-        var http =
-                new IntakeClient(STACK.applicationUrl(), CALLER, STACK.caller().secret());
+        var http = IntakeClient.of(STACK);
 
         assertThat(http.refund("misspelled", "misspelled", 1_000).status()).isEqualTo(201);
 

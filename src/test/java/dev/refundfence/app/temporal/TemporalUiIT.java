@@ -166,7 +166,7 @@ class TemporalUiIT {
     void desk_does_not_link_to_workflow_that_has_not_started() {
         shop.allowSendsTo("stripe", false);
         registerPayment("RMA-3");
-        http().post("/v1/refunds", "RMA-3", IntakeClient.refundBody("order-RMA-3", 3_000, "EUR"));
+        http().refund("RMA-3", "order-RMA-3", 3_000, "EUR");
 
         try (DeskBrowser desk = logInAtDesk()) {
             assertThat(desk.open(deskPage("RMA-3")).page.content())
@@ -313,7 +313,7 @@ class TemporalUiIT {
     }
 
     private static IntakeClient http() {
-        return new IntakeClient(stack.applicationUrl(), "shop", stack.caller().secret());
+        return IntakeClient.of(stack);
     }
 
     private static DeskBrowser logInAtDesk() {

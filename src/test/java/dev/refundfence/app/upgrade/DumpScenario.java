@@ -5,8 +5,9 @@ import static dev.refundfence.app.upgrade.RecordedProviders.PAUSED;
 import static dev.refundfence.app.upgrade.Users.ok;
 import static dev.refundfence.services.Waits.await;
 
-import dev.refundfence.app.intake.IntakeClient.Response;
+import dev.refundfence.app.support.Http.Response;
 import dev.refundfence.app.support.OperatorProbe;
+import dev.refundfence.app.support.TestSql;
 import dev.refundfence.app.upgrade.Users.Request;
 import dev.refundfence.http.webhook.Receiver;
 import dev.refundfence.services.StackOperators.Operator;
@@ -234,8 +235,7 @@ final class DumpScenario {
     }
 
     private void awaitNone(String rows) {
-        await().until(() -> operators
-                .owner()
+        await().until(() -> TestSql.owner(users.stack())
                 .sql("SELECT 1 FROM " + rows)
                 .query()
                 .listOfRows()

@@ -2,6 +2,7 @@ package dev.refundfence.app.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.app.support.TestSql;
 import dev.refundfence.app.upgrade.Users.Request;
 import dev.refundfence.http.webhook.Receiver;
 import dev.refundfence.services.ChildProcess;
@@ -44,7 +45,7 @@ class RecordDumpIT {
             Users users = new Users(stack);
             List<Request> requests = new DumpScenario(users, providers).play(events);
 
-            DumpWriter.write(users.operators().owner(), jar, dump);
+            DumpWriter.write(TestSql.owner(users.stack()), jar, dump);
             Files.write(dump.providerSteps(), providers.steps());
             Files.write(
                     dump.requests(),

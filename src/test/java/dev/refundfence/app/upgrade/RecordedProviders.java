@@ -1,6 +1,6 @@
 package dev.refundfence.app.upgrade;
 
-import dev.refundfence.app.intake.IntakeClient;
+import dev.refundfence.app.support.Http;
 import dev.refundfence.fake.FakeProvider.ContractViolation;
 import dev.refundfence.fake.FakeStripe;
 import dev.refundfence.fake.Request;
@@ -70,7 +70,7 @@ final class RecordedProviders implements AutoCloseable {
         String[] words = step.split(" ", 4);
         FakeStripe fake = fakes.get(words[0]);
         if (words[1].equals("send")) {
-            IntakeClient.send(HttpRequest.newBuilder(fake.address().resolve("/v1/refunds"))
+            Http.send(HttpRequest.newBuilder(fake.address().resolve("/v1/refunds"))
                     .header("Authorization", "Bearer " + fake.settings().get("api-key"))
                     .header("Idempotency-Key", words[2])
                     .POST(BodyPublishers.ofString(words[3])));

@@ -9,8 +9,8 @@ import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.desk.DeskClient;
-import dev.refundfence.app.intake.IntakeClient.Response;
 import dev.refundfence.app.startup.DatabaseStartup;
+import dev.refundfence.app.support.Http.Response;
 import dev.refundfence.app.support.InJvmApplication;
 import dev.refundfence.app.support.OperatorProbe;
 import dev.refundfence.app.upgrade.Users.Request;
@@ -235,7 +235,7 @@ class UpgradeIT {
     }
 
     private static DeskClient logIn(Operator operator) {
-        return DeskClient.logIn(stack.applicationUrl(), operator.name(), operator.secret());
+        return DeskClient.of(stack, operator);
     }
 
     private static String batchId(String name) {

@@ -4,8 +4,8 @@ import static dev.refundfence.services.Waits.await;
 import static dev.refundfence.services.Waits.awaitUntil;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.app.intake.IntakeClient;
-import dev.refundfence.app.intake.IntakeClient.Response;
+import dev.refundfence.app.support.Http;
+import dev.refundfence.app.support.Http.Response;
 import dev.refundfence.app.support.OperatorProbe;
 import dev.refundfence.http.webhook.Receiver;
 import dev.refundfence.services.Stack;
@@ -46,7 +46,7 @@ record Users(Stack stack) {
                 .header("Authorization", "Bearer " + stack.caller().bearerKey())
                 .header("Content-Type", isJson ? "application/json" : "text/csv")
                 .method(request.method(), BodyPublishers.ofString(request.body()));
-        return IntakeClient.send(request.key().isEmpty() ? http : http.header("Idempotency-Key", request.key()));
+        return Http.send(request.key().isEmpty() ? http : http.header("Idempotency-Key", request.key()));
     }
 
     Response get(String path) {
@@ -89,12 +89,7 @@ record Users(Stack stack) {
 
     /** The second operator approves what waits at that refund or payment of the operator API. */
     void approve(String subject) {
-        Response shown = operators().get(subject);
-        ok(operators()
-                .post(
-                        stack.operators().second(),
-                        "/resolutions/" + shown.text("proposal") + "/approve",
-                        "{\"effect\":\"" + shown.text("effect") + "\"}"));
+        ok(operators().approveAsShown(subject));
     }
 
     static Response ok(Response response) {

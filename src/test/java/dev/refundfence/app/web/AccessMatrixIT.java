@@ -1,17 +1,16 @@
 package dev.refundfence.app.web;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.intake.IntakeClient;
 import dev.refundfence.app.support.EndToEndTest;
+import dev.refundfence.app.support.Http;
 import dev.refundfence.app.support.RawRequest;
 import dev.refundfence.app.support.SharedStack;
 import dev.refundfence.services.Folders;
 import dev.refundfence.services.StackOperators.Operator;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
@@ -27,7 +26,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -63,10 +61,6 @@ class AccessMatrixIT {
             "/desk/login/none",
             "/desk/static/htmx.min.js",
             "/actuator/health/liveness");
-
-    @AutoClose
-    private final HttpClient http =
-            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
     private final String loginPage = RawRequest.call(URL, "GET /desk/login", "Accept: text/html");
     private final String csrfCookie = find("(desk-csrf=[^;]+)", loginPage);
@@ -181,8 +175,8 @@ class AccessMatrixIT {
     }
 
     /** The status, with a problem's code, an error page's title or a redirect's target. */
-    private String answer(HttpRequest.Builder request) throws IOException, InterruptedException {
-        HttpResponse<String> response = http.send(request.build(), HttpResponse.BodyHandlers.ofString(UTF_8));
+    private String answer(HttpRequest.Builder request) {
+        HttpResponse<String> response = Http.exchange(request);
         String detail = response.statusCode() < 400
                 ? response.headers()
                         .firstValue("Location")

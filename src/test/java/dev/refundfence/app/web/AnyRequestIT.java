@@ -62,8 +62,7 @@ class AnyRequestIT {
                 Progress.printingTo(System.out),
                 StackPlan.temporary(Folders.createTemporary("refunds-any-request")),
                 DatabaseStartup::migrate);
-        shop = new IntakeClient(
-                stack.applicationUrl(), stack.caller().caller(), stack.caller().secret());
+        shop = IntakeClient.of(stack);
         // The payment and the refund that the document's examples and operator.toml name.
         assertThat(shop.pay("pay-1001", 1_000_000_000).status()).isEqualTo(201);
         assertThat(shop.refund("refund-1001", "pay-1001", 100).status()).isEqualTo(201);

@@ -1,9 +1,10 @@
 package dev.refundfence.app.webhook;
 
+import static dev.refundfence.app.support.SharedStack.fake;
+import static dev.refundfence.app.support.SharedStack.post;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.intake.IntakeClient;
-import dev.refundfence.app.support.DeclineFixture;
 import dev.refundfence.app.support.EndToEndTest;
 import dev.refundfence.app.support.RawRequest;
 import dev.refundfence.app.support.SharedStack;
@@ -17,8 +18,6 @@ import dev.refundfence.fake.FakeAdyen;
 import dev.refundfence.fake.FakeProvider;
 import dev.refundfence.fake.Webhook;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
 import java.nio.file.Files;
 import java.util.HashMap;
 import java.util.List;
@@ -44,12 +43,11 @@ class WebhookAcknowledgementIT {
     private static final AtomicLong PAYMENTS = new AtomicLong(22_000);
 
     private static Shop shop;
-    private static HttpClient http;
 
     @BeforeAll
     static void start() {
         shop = Shop.at(SharedStack.STACK, CALLER);
-        http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+
         // The desk shows only the oldest orphans, so dismiss those of other classes.
         shop.updates
                 .sql("INSERT IGNORE INTO dismissed_orphans (observation_id, dismissed_by, at)"
@@ -60,7 +58,6 @@ class WebhookAcknowledgementIT {
     @AfterAll
     static void stop() {
         shop.close();
-        http.close();
     }
 
     @ParameterizedTest
@@ -307,21 +304,13 @@ class WebhookAcknowledgementIT {
     }
 
     private static String refundable(String payment) {
-        return new IntakeClient(SharedStack.STACK.applicationUrl(), CALLER, SharedStack.SECRET + CALLER)
+        return IntakeClient.of(SharedStack.STACK, CALLER)
                 .get("/v1/payments/" + payment)
                 .text("refundable_minor");
     }
 
     private static String orphansPage() {
-        return DeclineFixture.desk().open("/desk/many?cause=orphans").text();
-    }
-
-    private static FakeProvider fake(String provider) {
-        return provider.equals("stripe") ? SharedStack.STRIPE : SharedStack.OTHERS.get(provider);
-    }
-
-    private static int post(String provider, Webhook webhook) throws InterruptedException {
-        return webhook.postTo(http, URI.create(SharedStack.STACK.applicationUrl() + "/webhooks/" + provider));
+        return SharedStack.desk().open("/desk/many?cause=orphans").text();
     }
 
     private static String lastRejection(String provider) throws IOException {

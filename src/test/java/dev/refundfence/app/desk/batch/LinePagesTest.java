@@ -6,7 +6,6 @@ import dev.refundfence.app.desk.DeskClient;
 import dev.refundfence.app.desk.DeskClient.Page;
 import dev.refundfence.app.desk.DeskFixture;
 import dev.refundfence.app.desk.SampleBatch;
-import dev.refundfence.app.desk.Visitor;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
@@ -156,10 +155,10 @@ class LinePagesTest {
     void cancelling_a_batch_line_requires_permission_and_a_reason() {
         long id = file.start();
         String form = "id=" + id + "&line=1&reason=";
-        Visitor reviewer = new Visitor(desk).logIn("ann");
+        DeskClient reviewer = new DeskClient(desk).logIn("ann");
 
         assertThat(desk.as("vera").open(pageOf(id, 1)).text()).contains(name).doesNotContain("Cancel this line");
-        assertThat(new Visitor(desk)
+        assertThat(new DeskClient(desk)
                         .logIn("vera")
                         .post(WITHDRAW, form + "voucher")
                         .status())

@@ -3,8 +3,8 @@ package dev.refundfence.app.desk.login;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.app.desk.DeskClient;
 import dev.refundfence.app.desk.DeskFixture;
-import dev.refundfence.app.desk.Visitor;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -28,7 +28,7 @@ class DeskSessionsTest {
     private static final String PAGE = "/desk/zone";
 
     private final DeskFixture desk = DeskFixture.shared();
-    private final Visitor vera = new Visitor(desk).logIn("vera");
+    private final DeskClient vera = new DeskClient(desk).logIn("vera");
     private final String session = ids(vera.cookies.get(COOKIE)).getFirst();
     private final String own = " WHERE SESSION_ID = '" + session + "'";
 
@@ -58,7 +58,7 @@ class DeskSessionsTest {
 
     @Test
     void session_ends_if_its_stored_data_is_tampered_with() {
-        String ann = ids(new Visitor(desk).logIn("ann").cookies.get(COOKIE)).getFirst();
+        String ann = ids(new DeskClient(desk).logIn("ann").cookies.get(COOKIE)).getFirst();
         desk.store.rows.execute(
                 "UPDATE SPRING_SESSION_ATTRIBUTES mine, SPRING_SESSION me, SPRING_SESSION_ATTRIBUTES hers,"
                         + " SPRING_SESSION her SET mine.ATTRIBUTE_BYTES = hers.ATTRIBUTE_BYTES"
@@ -71,9 +71,9 @@ class DeskSessionsTest {
 
     @Test
     void old_session_cookie_stops_working_after_login_or_logout() {
-        Visitor before = copyOf(vera);
+        DeskClient before = copyOf(vera);
         vera.logIn("ann");
-        Visitor after = copyOf(vera);
+        DeskClient after = copyOf(vera);
 
         assertEnded(before);
         assertThat(after.get(PAGE).status()).isEqualTo(200);
@@ -83,7 +83,7 @@ class DeskSessionsTest {
 
     @Test
     void wrong_password_does_not_start_a_session() {
-        Visitor stranger = new Visitor(desk);
+        DeskClient stranger = new DeskClient(desk);
 
         String again = stranger.post("/desk/login", "name=nobody&password=wrong&next=" + PAGE)
                 .location();
@@ -108,7 +108,7 @@ class DeskSessionsTest {
     void background_polling_does_not_extend_session() {
         desk.store.rows.execute("UPDATE SPRING_SESSION SET LAST_ACCESS_TIME = LAST_ACCESS_TIME - 600000" + own);
         long lastUse = number("SELECT LAST_ACCESS_TIME FROM SPRING_SESSION" + own);
-        Visitor polling = copyOf(vera);
+        DeskClient polling = copyOf(vera);
         polling.headers.put("HX-Request", "true");
 
         assertThat(polling.get(PAGE).status()).isEqualTo(200);
@@ -138,12 +138,12 @@ class DeskSessionsTest {
         assertThat(vera.get(next).body()).doesNotContain("Times are now shown");
     }
 
-    private static void assertEnded(Visitor visitor) {
+    private static void assertEnded(DeskClient visitor) {
         assertThat(visitor.get(PAGE).location()).startsWith("/desk/login?why=ended");
     }
 
-    private Visitor copyOf(Visitor original) {
-        Visitor copy = new Visitor(desk);
+    private DeskClient copyOf(DeskClient original) {
+        DeskClient copy = new DeskClient(desk);
         copy.cookies.putAll(original.cookies);
         return copy;
     }

@@ -6,9 +6,9 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
 import com.nimbusds.jose.JOSEException;
+import dev.refundfence.app.desk.DeskClient;
+import dev.refundfence.app.desk.DeskClient.Response;
 import dev.refundfence.app.desk.DeskFixture;
-import dev.refundfence.app.desk.Visitor;
-import dev.refundfence.app.desk.Visitor.Response;
 import dev.refundfence.app.desk.login.FakeIssuer.Answer;
 import dev.refundfence.app.limits.Bulkhead;
 import dev.refundfence.app.operator.SingleSignOn;
@@ -51,7 +51,7 @@ class SignOnAtTheDeskTest {
 
     private final int number = PEOPLE.incrementAndGet();
     private final String person = "employee-" + number;
-    private final Visitor ann = new Visitor(desk);
+    private final DeskClient ann = new DeskClient(desk);
     private final StringBuffer log = new StringBuffer();
     private final AppenderBase<ILoggingEvent> appender = new AppenderBase<>() {
         @Override
@@ -135,7 +135,7 @@ class SignOnAtTheDeskTest {
         Map<String, String> asked = begin();
         String back = "/desk/login/back?code=" + asked.get("nonce") + "&state=" + asked.get("state");
 
-        assertThat(new Visitor(desk).get(back).body()).contains("started in a different browser");
+        assertThat(new DeskClient(desk).get(back).body()).contains("started in a different browser");
         assertThat(ann.get("/desk/login/back?code=other&state=" + asked.get("state"))
                         .status())
                 .isEqualTo(401);
@@ -149,7 +149,7 @@ class SignOnAtTheDeskTest {
         // The limit of 20 a minute refills while this runs.
         assertThat(Stream.generate(() -> ann.get(BEGIN).status()).limit(200).anyMatch(status -> status == 429))
                 .isTrue();
-        assertThat(new Visitor(desk).get(BEGIN).status()).isEqualTo(302);
+        assertThat(new DeskClient(desk).get(BEGIN).status()).isEqualTo(302);
     }
 
     @Test

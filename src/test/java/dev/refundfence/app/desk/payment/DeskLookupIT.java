@@ -156,8 +156,7 @@ class DeskLookupIT {
     }
 
     private static void register(String payment, String body) {
-        var response = new IntakeClient(scene.stack.applicationUrl(), CALLER, SharedStack.SECRET + CALLER)
-                .put("/v1/payments/" + payment, body);
+        var response = IntakeClient.of(scene.stack, CALLER).put("/v1/payments/" + payment, body);
         assertThat(response.status()).as("%s", response).isEqualTo(201);
     }
 }

@@ -46,10 +46,7 @@ class DeskNewRefundIT {
         shop = Shop.at(stack, CALLER);
         shop.capture("order-8001", 12_000, "EUR");
         ann = DeskBrowser.at(stack.applicationUrl()).logIn(stack.operators().first());
-        annsForms = DeskClient.logIn(
-                stack.applicationUrl(),
-                stack.operators().first().name(),
-                stack.operators().first().secret());
+        annsForms = DeskClient.of(stack, stack.operators().first());
         bob = DeskBrowser.at(stack.applicationUrl()).logIn(stack.operators().second());
     }
 

@@ -2,9 +2,9 @@ package dev.refundfence.app.desk.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.app.desk.DeskClient;
 import dev.refundfence.app.desk.DeskClient.Page;
 import dev.refundfence.app.desk.DeskFixture;
-import dev.refundfence.app.desk.Visitor;
 import dev.refundfence.core.Caller;
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.StoreFixture;
@@ -99,7 +99,7 @@ class FindPagesTest {
         String email = "jane." + payment + "@example.com";
         String first = refundOf(payment, email);
         String second = refundOf(store.payment(), email);
-        Visitor vera = new Visitor(desk).logIn("vera");
+        DeskClient vera = new DeskClient(desk).logIn("vera");
 
         String results = vera.post("/desk/find", "q=" + email).location();
         String nothing = vera.post("/desk/find", "q=jane.nobody@example.com&state=failed")

@@ -6,10 +6,10 @@ import dev.refundfence.app.desk.DeskClient;
 import dev.refundfence.app.desk.DeskClient.Page;
 import dev.refundfence.app.desk.DeskFixture;
 import dev.refundfence.app.desk.StatementCounter;
-import dev.refundfence.app.desk.Visitor;
 import dev.refundfence.app.desk.page.CurrentUser;
 import dev.refundfence.app.operator.RefundRequestService;
 import dev.refundfence.app.settlement.Settlements;
+import dev.refundfence.app.support.OperatorClient;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.batch.BatchLine;
 import dev.refundfence.engine.batch.BatchUploads;
@@ -37,7 +37,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.springframework.http.HttpHeaders;
 
 /** The one list of what waits for a person, and what the desk's lists cost. */
 @Tag("service")
@@ -214,8 +213,8 @@ class InboxTest {
                 "/desk/reconciliation",
                 "/desk/audit",
                 "/operator/v1/reviews");
-        Visitor visitor = new Visitor(desk).logIn("bob");
-        visitor.headers.put("Authorization", "Basic " + HttpHeaders.encodeBasicAuth("bob", DeskFixture.SECRET, null));
+        DeskClient visitor = new DeskClient(desk).logIn("bob");
+        visitor.headers.put("Authorization", OperatorClient.basic("bob", DeskFixture.SECRET));
         addOneOfEach(payment, batch);
         List<Cost> few = lists.stream().map(list -> cost(visitor, list)).toList();
 
@@ -240,10 +239,10 @@ class InboxTest {
 
     private record Cost(String list, int statements, int characters) {}
 
-    private static Cost cost(Visitor visitor, String list) {
+    private static Cost cost(DeskClient visitor, String list) {
         // Otherwise it would depend on the time whether the page counts the inbox.
         desk.context.getBean(MenuCount.class).forget();
-        var response = new AtomicReference<Visitor.Response>();
+        var response = new AtomicReference<DeskClient.Response>();
         int statements = StatementCounter.queriesDuring(() -> response.set(visitor.get(list)));
         assertThat(response.get().status()).as(list).isEqualTo(200);
         return new Cost(list, statements, response.get().body().length());

@@ -6,7 +6,6 @@ import dev.refundfence.app.intake.IntakeClient;
 import dev.refundfence.app.support.DeskBrowser;
 import dev.refundfence.app.support.DeskScene;
 import dev.refundfence.app.support.EndToEndTest;
-import dev.refundfence.app.support.SharedStack;
 import dev.refundfence.client.Acceptance;
 import dev.refundfence.client.NewRefund;
 import dev.refundfence.core.Money;
@@ -70,17 +69,16 @@ class RejectedRequestsIT {
 
     @Test
     void invalid_refund_request_cannot_be_dismissed_once_the_shop_has_corrected_it() {
-        var http = new IntakeClient(scene.stack.applicationUrl(), CALLER, SharedStack.SECRET + CALLER);
+        var http = IntakeClient.of(scene.stack, CALLER);
         scene.capture("rma-8842", CAPTURED);
-        assertThat(http.post("/v1/refunds", "rma-8842", IntakeClient.refundBody("pay-rma-8842", 3_000, "USD"))
-                        .brief())
+        assertThat(http.refund("rma-8842", "pay-rma-8842", 3_000, "USD").brief())
                 .isEqualTo("422 currency_mismatch");
 
         assertThat(ann.open("/desk").search("RMA-8842").text()).contains("Wrong currency");
         ann.open("/desk/payment?caller=" + CALLER + "&id=pay-rma-8842");
         assertThat(ann.assertAccessible().text()).contains("rma-8842", "Wrong currency");
         ann.follow("rma-8842").toggle("rma-8842").type("Reason", "looks wrong");
-        http.post("/v1/refunds", "rma-8842", IntakeClient.refundBody("pay-rma-8842", 3_000, "EUR"));
+        http.refund("rma-8842", "pay-rma-8842", 3_000, "EUR");
 
         assertThat(ann.press("Dismiss").text()).contains("were not dismissed", "rma-8842");
         scene.shop.awaitState("rma-8842", "succeeded");

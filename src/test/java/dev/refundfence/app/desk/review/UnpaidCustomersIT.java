@@ -7,7 +7,6 @@ import dev.refundfence.app.support.DeskBrowser;
 import dev.refundfence.app.support.DeskScene;
 import dev.refundfence.app.support.EndToEndTest;
 import dev.refundfence.app.support.Metrics;
-import dev.refundfence.app.support.SharedStack;
 import dev.refundfence.client.Acceptance;
 import dev.refundfence.client.NewRefund;
 import dev.refundfence.core.Money;
@@ -34,7 +33,7 @@ class UnpaidCustomersIT {
         DeskBrowser.assumeInstalled();
         scene = new DeskScene(CALLER);
         ann = scene.ann();
-        http = new IntakeClient(scene.stack.applicationUrl(), CALLER, SharedStack.SECRET + CALLER);
+        http = IntakeClient.of(scene.stack, CALLER);
     }
 
     @AfterAll
@@ -74,9 +73,7 @@ class UnpaidCustomersIT {
 
         assertThat(scene.shop.refunds().request(new NewRefund("T-8", "pay-rma-903", new Money(4_000, "EUR"))))
                 .isInstanceOf(Acceptance.Conflict.class);
-        assertThat(http.post("/v1/refunds", "T-8", IntakeClient.refundBody("pay-rma-904", 2_000, "EUR"))
-                        .brief())
-                .endsWith("operation_key_conflict");
+        assertThat(http.refund("T-8", "pay-rma-904", 2_000, "EUR").brief()).endsWith("operation_key_conflict");
 
         assertThat(ann.open("/desk").text()).contains("Check first: 2 requests with the ID of another refund");
         assertThat(ann.search("T-8").assertAccessible().text()).contains("pay-rma-903", "€40.00", "pay-rma-904");

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.operator.RefundRequestService;
 import dev.refundfence.app.operator.ResolutionBody;
-import dev.refundfence.app.operator.api.OperatorHttpClient.Response;
+import dev.refundfence.app.support.Http.Response;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.intake.RequestSource;
 import dev.refundfence.engine.review.OperatorPermissions;
@@ -112,7 +112,7 @@ class ApprovalsApiTest {
 
     @Test
     void operator_can_approve_or_reject_a_requested_refund() {
-        OperatorHttpClient bob = fixture.as("Bob");
+        DeskShopOperator bob = fixture.as("Bob");
         for (String key : new String[] {name, name + "-b"}) {
             assertThat(ask("ann", false, line(key, 500) + ",\"reason\":\"broken vase\"")
                             .brief())

@@ -2,7 +2,7 @@ package dev.refundfence.app.operator.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.app.operator.api.OperatorHttpClient.Response;
+import dev.refundfence.app.support.Http.Response;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
@@ -108,7 +108,7 @@ class EventsApiTest {
 
         assertThat(fixture.as("vera").post(REDRIVE, body(dead, "it is back")).brief())
                 .isEqualTo("403 role_missing");
-        assertThat(new OperatorHttpClient(fixture.port(), "", "")
+        assertThat(new DeskShopOperator(fixture.port(), "", "")
                         .get("/operator/v1/events")
                         .status())
                 .isEqualTo(401);

@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.springframework.core.annotation.AnnotatedElementUtils.findMergedAnnotation;
 
 import dev.refundfence.app.operator.ReviewService;
-import dev.refundfence.app.operator.api.OperatorHttpClient.Response;
+import dev.refundfence.app.support.Http;
+import dev.refundfence.app.support.Http.Response;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.util.List;
 import java.util.stream.Stream;
@@ -91,18 +92,18 @@ class OperatorAccessTest {
     }
 
     private static String send(String method, String path, String... headers) {
-        OperatorHttpClient bob = fixture.as("bob");
-        return bob.call(bob.request(path).headers(headers).method(method, BodyPublishers.noBody()))
+        DeskShopOperator bob = fixture.as("bob");
+        return Http.send(bob.request(path).headers(headers).method(method, BodyPublishers.noBody()))
                 .brief();
     }
 
     @Test
     void password_guessing_gets_429_with_retry_delay() {
-        OperatorHttpClient thief = new OperatorHttpClient(fixture.port(), "thief", "guess");
+        DeskShopOperator thief = new DeskShopOperator(fixture.port(), "thief", "guess");
         var guess = thief.request("/operator/v1/reviews")
                 .headers("X-Forwarded-For", "203.0.113.9", "X-Forwarded-Proto", "https");
 
-        Response stopped = Stream.generate(() -> thief.call(guess))
+        Response stopped = Stream.generate(() -> Http.send(guess))
                 .limit(100)
                 .filter(response -> response.status() != 401)
                 .findFirst()
@@ -125,9 +126,9 @@ class OperatorAccessTest {
 
     @Test
     void write_request_without_json_is_rejected() {
-        OperatorHttpClient bob = fixture.as("bob");
+        DeskShopOperator bob = fixture.as("bob");
 
-        Response response = bob.call(bob.request("/operator/v1/events/redrive")
+        Response response = Http.send(bob.request("/operator/v1/events/redrive")
                 .header("Content-Type", "text/plain")
                 .POST(BodyPublishers.noBody()));
 

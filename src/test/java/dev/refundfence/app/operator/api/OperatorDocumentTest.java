@@ -2,6 +2,7 @@ package dev.refundfence.app.operator.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.app.support.Http;
 import dev.refundfence.services.Folders;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,7 +25,7 @@ class OperatorDocumentTest {
     private static final String PATH = "/operator/v1/api-docs";
 
     private final ReviewApiFixture fixture = ReviewApiFixture.shared();
-    private final OperatorHttpClient.Response served = fixture.as("vera").get(PATH);
+    private final Http.Response served = fixture.as("vera").get(PATH);
 
     @Test
     void committed_openapi_file_matches_served_document() throws IOException {
@@ -51,7 +52,7 @@ class OperatorDocumentTest {
     @ParameterizedTest
     @ValueSource(strings = {"", ".yaml"})
     void openapi_document_requires_login(String ending) {
-        assertThat(new OperatorHttpClient(fixture.port(), "", "")
+        assertThat(new DeskShopOperator(fixture.port(), "", "")
                         .get(PATH + ending)
                         .status())
                 .isEqualTo(401);
@@ -68,7 +69,7 @@ class OperatorDocumentTest {
     @Test
     void response_fields_match_documented_schema() {
         String key = fixture.lookedUp(900, "TWD");
-        OperatorHttpClient vera = fixture.as("vera");
+        DeskShopOperator vera = fixture.as("vera");
 
         assertMatches("RefundResponse", vera.refund(key).body());
         assertMatches("Refund", vera.refund(key).body().required("refund"));

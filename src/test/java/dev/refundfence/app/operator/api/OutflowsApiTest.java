@@ -2,7 +2,7 @@ package dev.refundfence.app.operator.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.app.operator.api.OperatorHttpClient.Response;
+import dev.refundfence.app.support.Http.Response;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -40,7 +40,7 @@ class OutflowsApiTest {
 
     @Test
     void cannot_mark_a_refund_as_already_paid_based_on_outdated_information() {
-        OperatorHttpClient ann = fixture.as("ann");
+        DeskShopOperator ann = fixture.as("ann");
         String stale = ann.version(key);
         fixture.providerPaid(key, "outside-" + key, 900, false);
         JsonNode shown = ann.refund(key).body();
@@ -109,7 +109,7 @@ class OutflowsApiTest {
     void rejecting_a_proposal_requires_permission_and_a_reason() {
         String version =
                 fixture.as("vera").get(payment).body().required("version").asString();
-        String body = OperatorHttpClient.resolution(version, "record_transfer", "\"moved_minor\":100");
+        String body = DeskShopOperator.resolution(version, "record_transfer", "\"moved_minor\":100");
 
         assertThat(fixture.as("vera").post(payment + "/resolutions", body).brief())
                 .isEqualTo("403 role_missing");
@@ -129,11 +129,11 @@ class OutflowsApiTest {
 
     @Test
     void payment_endpoint_rejects_refund_decisions_and_vice_versa() {
-        OperatorHttpClient ann = fixture.as("ann");
+        DeskShopOperator ann = fixture.as("ann");
 
         assertThat(ann.get(payment + "x").brief()).isEqualTo("404 not_found");
         assertThat(ann.get(payment + "%20").brief()).isEqualTo("404 not_found");
-        assertThat(ann.post(payment + "/resolutions", OperatorHttpClient.resolution(ann.version(key), "look_up_again"))
+        assertThat(ann.post(payment + "/resolutions", DeskShopOperator.resolution(ann.version(key), "look_up_again"))
                         .brief())
                 .isEqualTo("400 body_invalid");
         assertThat(ann.resolve(key, "record_transfer", "\"moved_minor\":1").brief())
@@ -148,8 +148,8 @@ class OutflowsApiTest {
     }
 
     private Response resolvePayment(String resolution, String field) {
-        OperatorHttpClient ann = fixture.as("ann");
+        DeskShopOperator ann = fixture.as("ann");
         String version = ann.get(payment).body().required("version").asString();
-        return ann.post(payment + "/resolutions", OperatorHttpClient.resolution(version, resolution, field));
+        return ann.post(payment + "/resolutions", DeskShopOperator.resolution(version, resolution, field));
     }
 }

@@ -2,7 +2,7 @@ package dev.refundfence.app.operator.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.app.operator.api.OperatorHttpClient.Response;
+import dev.refundfence.app.support.Http.Response;
 import dev.refundfence.services.SchemaAccess;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;

@@ -192,8 +192,8 @@ final class ReviewApiFixture implements AutoCloseable {
         return context.getBean(type);
     }
 
-    OperatorHttpClient as(String operator) {
-        return new OperatorHttpClient(port(), operator, SECRET);
+    DeskShopOperator as(String operator) {
+        return new DeskShopOperator(port(), operator, SECRET);
     }
 
     int port() {

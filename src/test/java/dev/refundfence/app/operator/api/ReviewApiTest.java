@@ -2,7 +2,7 @@ package dev.refundfence.app.operator.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.app.operator.api.OperatorHttpClient.Response;
+import dev.refundfence.app.support.Http.Response;
 import dev.refundfence.core.NextAction;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -141,12 +141,12 @@ class ReviewApiTest {
 
     @Test
     void password_is_required_only_on_operator_paths() {
-        Response wrong = new OperatorHttpClient(fixture.port(), "ann", "wrong").get("/operator/v1/reviews");
+        Response wrong = new DeskShopOperator(fixture.port(), "ann", "wrong").get("/operator/v1/reviews");
 
         assertThat(wrong.brief()).isEqualTo("401 credentials_invalid");
         assertThat(wrong.raw().headers().firstValue("WWW-Authenticate")).hasValue("Basic realm=\"refunds operators\"");
         assertThat(wrong.raw().headers().firstValue("Set-Cookie")).isEmpty();
-        OperatorHttpClient nobody = new OperatorHttpClient(fixture.port(), "", "");
+        DeskShopOperator nobody = new DeskShopOperator(fixture.port(), "", "");
         assertThat(nobody.get("/operator/v1/reviews").status()).isEqualTo(401);
         assertThat(nobody.get("/operator/v1/nothing").status()).isEqualTo(401);
         assertThat(nobody.get("/webhooks/ledger").status()).isEqualTo(404);
@@ -180,7 +180,7 @@ class ReviewApiTest {
         assertThat(fixture.as("vera").get("/operator/v1/nothing").brief()).isEqualTo("404 not_found");
         assertThat(wrongMethod.brief()).isEqualTo("405 method_not_allowed");
         assertThat(wrongMethod.raw().headers().firstValue("Allow")).hasValue("POST");
-        assertThat(new OperatorHttpClient(fixture.port(), "", "")
+        assertThat(new DeskShopOperator(fixture.port(), "", "")
                         .get("/webhooks/ledger")
                         .brief())
                 .isEqualTo("404 not_found");
@@ -369,7 +369,7 @@ class ReviewApiTest {
     @Test
     void approval_is_rejected_if_proposal_changed_after_approver_viewed_it() {
         String key = fixture.lookedUp(5000, "TWD");
-        OperatorHttpClient bob = fixture.as("bob");
+        DeskShopOperator bob = fixture.as("bob");
         long seen = confirm("ann", key).id();
         String effect = bob.get("/operator/v1/refunds/desk-shop/" + key)
                 .body()

@@ -45,7 +45,7 @@ class StatementTest {
     private static final Instant NOW = Instant.now().truncatedTo(ChronoUnit.SECONDS);
 
     private final ReviewApiFixture fixture = ReviewApiFixture.shared();
-    private final OperatorHttpClient ann = fixture.as("ann");
+    private final DeskShopOperator ann = fixture.as("ann");
     private final SettlementFiles files = fixture.engine.settlementFiles;
 
     @ParameterizedTest
