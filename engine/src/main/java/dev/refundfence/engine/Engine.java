@@ -92,7 +92,7 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates the engine's services, and connects them. The application, the demo, the simulator and the tests all use this one wiring.
+ * Creates the services that handle refunds, and connects them. The application, the demo, the simulator and the tests all use this one wiring.
  * Creating an engine starts no thread and runs no SQL. Thread-safe.
  */
 public final class Engine {
@@ -113,7 +113,6 @@ public final class Engine {
     public final WebhookInbox webhookInbox;
     public final OrphanMatcher orphanMatcher;
     public final OutflowLookups outflowLookups;
-    public final PaymentReads paymentReads;
 
     public final ProviderControls providerControls;
     public final Admissions admissions;
@@ -138,7 +137,6 @@ public final class Engine {
     public final RejectedRequests rejectedRequests;
     public final Cancellations cancellations;
 
-    public final OperatorPermissions operatorPermissions;
     public final Resolutions resolutions;
     public final Reviews reviews;
 
@@ -188,7 +186,7 @@ public final class Engine {
         webhookInbox = new WebhookInbox(transactions, evidenceInbox);
         orphanMatcher = new OrphanMatcher(transactions);
         outflowLookups = new OutflowLookups(transactions, settings.lease);
-        paymentReads = new PaymentReads(transactions, settings.lease);
+        var paymentReads = new PaymentReads(transactions, settings.lease);
 
         providerControls = new ProviderControls(transactions);
         admissions = new Admissions(
@@ -238,7 +236,7 @@ public final class Engine {
         rejectedRequests = new RejectedRequests(transactions);
         cancellations = new Cancellations(transactions);
 
-        operatorPermissions = new OperatorPermissions(settings.operatorRoles, aloneLimits);
+        var operatorPermissions = new OperatorPermissions(settings.operatorRoles, aloneLimits);
         resolutions = new Resolutions(transactions, providers, paymentReader, operatorPermissions, dailyLimits);
         reviews = new Reviews(transactions);
 

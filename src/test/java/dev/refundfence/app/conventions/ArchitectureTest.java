@@ -85,14 +85,27 @@ class ArchitectureTest {
     private static final Pattern ENGINE_PACKAGE =
             Pattern.compile("dev\\.refundfence\\.engine\\.([a-z.]*)(?<=\\.)[A-Z]");
 
-    /** A batch's tables, in jOOQ or in plain SQL, and the column by which it counts its refunds. */
+    /** A batch's tables, in jOOQ or in plain SQL. */
     private static final Pattern BATCH_DATA =
-            Pattern.compile("BATCHES|(?i:batch_(lines|verdicts|status))|BatchStatus|(FROM|JOIN) batches");
+            Pattern.compile("BATCHES|(?i:batch_(lines|verdicts))|(FROM|JOIN) batches");
 
-    private static final Pattern BATCH_LABEL = Pattern.compile("BATCH_ID|[gs]etBatchId|batchId\\(|Requester\\.Batch");
+    private static final Pattern BATCH_LABEL =
+            Pattern.compile("(?i:batch_?status)|BATCH_ID|[gs]etBatchId|batchId\\(|Requester\\.Batch");
 
-    private static final Set<String> WRITES =
-            Set.of("update", "insertInto", "mergeInto", "delete", "deleteFrom", "truncate");
+    /** These touch no refund: Spring Session's tables, a request's nonce, and the health checks' own connections. */
+    private static final String SQL_OUTSIDE_THE_ENGINE =
+            ".*\\.(DeskSessions|NonceStep|DatabaseWritesHealth|HealthIndicators).*";
+
+    private static final Set<String> WRITES = Set.of(
+            "update",
+            "updateQuery",
+            "insertInto",
+            "insertQuery",
+            "mergeInto",
+            "delete",
+            "deleteFrom",
+            "deleteQuery",
+            "truncate");
 
     static final JavaClasses CODE = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())
@@ -187,7 +200,7 @@ class ArchitectureTest {
                 .check(CODE);
         noClasses()
                 .that()
-                .resideOutsideOfPackages(ENGINE + ".refund", ENGINE + ".migration", BASE + ".sql")
+                .resideOutsideOfPackages(ENGINE + ".refund", ENGINE + ".db", ENGINE + ".migration", BASE + ".sql")
                 .should()
                 .dependOnClassesThat()
                 .belongToAnyOf(DSLContext.class, UpdatableRecord.class, TableRecord.class)
@@ -196,6 +209,12 @@ class ArchitectureTest {
                 .filteredOn(call -> call.getTargetOwner().isEquivalentTo(DSL.class))
                 .isNotEmpty()
                 .noneMatch(call -> WRITES.contains(call.getName()));
+        // Tx checks the table of these three methods, so its other ways to start a write are off limits.
+        assertThat(calls(CODE.stream()))
+                .filteredOn(call -> call.getTargetOwner().isEquivalentTo(Tx.class) && WRITES.contains(call.getName()))
+                .isNotEmpty()
+                .allMatch(call -> Set.of("update", "insertInto", "deleteFrom").contains(call.getName())
+                        && call.getTarget().getRawParameterTypes().size() == 1);
     }
 
     private static Stream<JavaMethodCall> calls(Stream<JavaClass> from) {
@@ -278,6 +297,8 @@ class ArchitectureTest {
         noClasses()
                 .that()
                 .resideOutsideOfPackages(BASE + ".sql..", ENGINE + "..", BASE + ".services..")
+                .and()
+                .haveNameNotMatching(SQL_OUTSIDE_THE_ENGINE)
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("org.jooq..", "org.springframework.jdbc.core..")

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.refundfence.provider.Hmac;
 import dev.refundfence.provider.Json;
-import dev.refundfence.provider.Response;
 import dev.refundfence.simulator.Provider.Rejection;
 import dev.refundfence.simulator.Provider.ResponseMode;
 import dev.refundfence.simulator.Provider.Shown;

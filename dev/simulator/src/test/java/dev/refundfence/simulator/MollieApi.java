@@ -3,7 +3,6 @@ package dev.refundfence.simulator;
 import static dev.refundfence.fake.Webhook.hexHmac;
 
 import dev.refundfence.provider.Json;
-import dev.refundfence.provider.Response;
 import dev.refundfence.simulator.Provider.Rejection;
 import dev.refundfence.simulator.Provider.ResponseMode;
 import dev.refundfence.simulator.Provider.Shown;

@@ -2,7 +2,6 @@ package dev.refundfence.simulator;
 
 import dev.refundfence.fake.FakePayPal;
 import dev.refundfence.provider.Json;
-import dev.refundfence.provider.Response;
 import dev.refundfence.simulator.Provider.Rejection;
 import dev.refundfence.simulator.Provider.ResponseMode;
 import dev.refundfence.simulator.Provider.Shown;

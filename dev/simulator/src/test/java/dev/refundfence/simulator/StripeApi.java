@@ -3,7 +3,6 @@ package dev.refundfence.simulator;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.stripe.net.Webhook.Util;
-import dev.refundfence.provider.Response;
 import dev.refundfence.simulator.Provider.Rejection;
 import dev.refundfence.simulator.Provider.ResponseMode;
 import dev.refundfence.simulator.Provider.Shown;

@@ -388,7 +388,7 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
         } else if (!line.verdict().isPayable()) {
             outcome = outcomeOfUnpayable(line.verdict());
         } else if (refund != null && batch.getId().equals(refund.batchId())) {
-            outcome = LineResult.Outcome.of(refund.batchStatus());
+            outcome = LineResult.Outcome.of(Objects.requireNonNull(refund.batchStatus()));
         } else {
             outcome = outcomeOfUnaccepted(batch);
         }

@@ -117,6 +117,8 @@ record UnpaidLines(Transactions transactions, BatchesRecord batch) {
     }
 
     private Instant endedAt(@Nullable Refund refund) {
-        return refund != null && SuccessorKeys.hasEndedUnpaid(refund) ? refund.closedAt() : batch.getCreatedAt();
+        return refund != null && SuccessorKeys.hasEndedUnpaid(refund)
+                ? Objects.requireNonNull(refund.closedAt())
+                : batch.getCreatedAt();
     }
 }

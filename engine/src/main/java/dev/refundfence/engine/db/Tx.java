@@ -6,7 +6,12 @@ import java.sql.Connection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jooq.DeleteUsingStep;
+import org.jooq.InsertSetStep;
+import org.jooq.Record;
 import org.jooq.SQLDialect;
+import org.jooq.Table;
+import org.jooq.UpdateSetFirstStep;
 import org.jooq.conf.Settings;
 import org.jooq.impl.DefaultDSLContext;
 
@@ -20,14 +25,17 @@ public final class Tx extends DefaultDSLContext {
     /** A payment that a transaction has locked. {@code LockedPayment} is the only implementation. */
     public interface PaymentLock {
 
-        /** Writes the payment's balance and cases, as they follow from its refunds and outflows. */
+        /**
+         * Writes the payment's balance and cases, as they follow from its refunds and outflows. If external money has come back, lowers
+         * what its refunds have seen of it. While a dispute is open, keeps a read of the payment scheduled.
+         */
         void recount();
     }
 
     /** What a change to a payment does to its refunds. {@code Engine} supplies this, because payments do not depend on refunds. */
     public interface PaymentEffects {
 
-        /** Holds, releases or brings forward the payment's waiting refunds. */
+        /** Holds, releases or brings forward the payment's waiting refunds, or ends their review ({@code WakeUps}). */
         void reevaluateWaitingRefunds(PaymentLock payment);
 
         /** Lowers the external money that a refund has seen, because some of that money has come back. */
@@ -127,6 +135,30 @@ public final class Tx extends DefaultDSLContext {
     @SuppressWarnings("DoNotCallSuggester")
     public void deleteFrom(RefundJobs table) {
         throw onlyThroughTheFence();
+    }
+
+    // The same for a table whose type the compiler does not see, such as one with an index hint.
+
+    @Override
+    public <R extends Record> UpdateSetFirstStep<R> update(Table<R> table) {
+        return super.update(unlessRefunds(table));
+    }
+
+    @Override
+    public <R extends Record> InsertSetStep<R> insertInto(Table<R> table) {
+        return super.insertInto(unlessRefunds(table));
+    }
+
+    @Override
+    public <R extends Record> DeleteUsingStep<R> deleteFrom(Table<R> table) {
+        return super.deleteFrom(unlessRefunds(table));
+    }
+
+    private static <R extends Record> Table<R> unlessRefunds(Table<R> table) {
+        if (table.getRecordType().equals(RefundJobs.REFUND_JOBS.getRecordType())) {
+            throw onlyThroughTheFence();
+        }
+        return table;
     }
 
     private static UnsupportedOperationException onlyThroughTheFence() {

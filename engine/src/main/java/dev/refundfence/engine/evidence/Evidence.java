@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The one entry for what providers say about refunds: responses, webhooks, lookups, listed refunds and settlement lines. Evidence needs no
  * fence, and never ends a claim.
+ *
+ * <p>A lookup that finds nothing is no report ({@link OutflowLookups}), and {@link OrphanMatcher} only matches reports that are stored already.
  */
 final class Evidence {
 

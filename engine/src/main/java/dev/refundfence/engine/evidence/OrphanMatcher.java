@@ -67,7 +67,7 @@ public final class OrphanMatcher {
      * {@code limit} from each group.
      */
     public int matchNext(int limit) {
-        List<Match> found = transactions.read(tx -> {
+        List<Candidate> found = transactions.read(tx -> {
             List<Long> ids = Stream.of(newScanFromNewest(), cyclingScan)
                     .flatMap(scan -> scan.next(tx, IS_NEW_MATCH, limit).stream())
                     .map(row -> row.get(PROVIDER_OBSERVATIONS.ID))
@@ -76,12 +76,12 @@ public final class OrphanMatcher {
                     .from(PROVIDER_OBSERVATIONS)
                     .where(PROVIDER_OBSERVATIONS.ID.in(ids), IS_NEW_MATCH)
                     .orderBy(PROVIDER_OBSERVATIONS.ID)
-                    .fetch(Records.mapping(Match::new));
+                    .fetch(Records.mapping(Candidate::new));
         });
         return (int) found.stream().filter(this::tryStoreMatch).count();
     }
 
-    private record Match(long observationId, long jobId) {}
+    private record Candidate(long observationId, long jobId) {}
 
     private static RollingScan newScanFromNewest() {
         return new RollingScan(
@@ -115,7 +115,7 @@ public final class OrphanMatcher {
     }
 
     /** Returns false if another instance stored the match first. */
-    private boolean tryStoreMatch(Match match) {
+    private boolean tryStoreMatch(Candidate match) {
         try {
             return transactions.write(tx -> {
                 LockedRefund refund = LockedRefund.lock(tx, match.jobId());

@@ -82,7 +82,7 @@ public final class OutflowLookups {
             }
             Refund job = row.getJobId() == null ? null : Jobs.get(tx, row.getJobId());
             boolean polled = job != null
-                    && job.dueAt() != null
+                    && job.claimableAt() != null
                     && !locked.outflow().status().hasContradictingHint();
             locked.claimLookup(
                     polled

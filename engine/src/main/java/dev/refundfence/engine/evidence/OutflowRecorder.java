@@ -39,11 +39,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Records the money of refunds. Whatever a provider says about a refund's money reaches the table {@code outflows} through this class.
+ * Records the money of refunds, as rows of {@code outflows}.
  *
- * <p>{@link #record} updates the outflow in the transaction that stores a report. When a worker completes its refund,
- * {@link #recordPayout} marks the outflow that paid it, in the transaction that changes the refund's state. The payment's balance follows
- * from its refunds and outflows at the commit.
+ * <ol>
+ *   <li>From its acceptance, an open refund only reserves its amount in the payment's balance.
+ *   <li>{@link #record} updates the refund's outflow in the transaction that stores a provider's report.
+ *   <li>When a worker completes the refund, {@link #recordPayout} marks the outflow that paid it. The same transaction stores the amount
+ *       with the refund ({@code moved_minor}), and moves it from reserved to refunded in the balance ({@code LockedPayment}).
+ * </ol>
+ *
+ * <p>Only people add outflows of refunds elsewhere: operators through {@code ResolutionEffects}, and callers that declare their earlier
+ * refunds through {@code EarlierRefundImporter}.
  */
 public final class OutflowRecorder {
 
@@ -322,7 +328,7 @@ public final class OutflowRecorder {
         boolean declinedAndPaid = refund != null && isReportedAsDeclinedAndPaid(refund, outflow, reported, outcome);
         outflow.applyReport(reported, origin, refund == null ? null : refund.row());
         if (refund != null && hasArrivedBeforeResponse(outflow.outflow(), refund)) {
-            outflow.lookUpNoEarlierThan(refund.row().leaseUntil());
+            outflow.lookUpNoEarlierThan(Objects.requireNonNull(refund.row().leaseUntil()));
         }
         saveOutflow(tx, refund, outflow, outcome instanceof Failed failed ? failed.code() : "failed");
         if (refund != null

@@ -13,6 +13,7 @@ import dev.refundfence.refund.IntakeResult;
 import dev.refundfence.refund.IntakeResult.AlreadyAccepted;
 import dev.refundfence.refund.RejectionCode;
 import dev.refundfence.refund.ValidRefundRequest;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the result for a request whose operation key already belongs to a stored refund. */
@@ -48,7 +49,7 @@ public final class Replays {
         if (!stored.isRejected()) {
             return new AlreadyAccepted(stored.status(DatabaseClock.read(tx)));
         }
-        if (RejectionCode.of(stored.failureCode()) == RejectionCode.BALANCE_CHANGED) {
+        if (RejectionCode.of(Objects.requireNonNull(stored.failureCode())) == RejectionCode.BALANCE_CHANGED) {
             return RejectionMessages.balanceChangedEarlier();
         }
         Long leftMinor = tx.select(Transitions.refundableMinorAtRejection())

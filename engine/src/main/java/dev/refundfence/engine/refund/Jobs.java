@@ -15,7 +15,7 @@ import org.jooq.UpdateSetFirstStep;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
-/** Reads refunds without a lock. */
+/** Reads refunds without a lock, and starts this package's updates. */
 public final class Jobs {
 
     private Jobs() {}

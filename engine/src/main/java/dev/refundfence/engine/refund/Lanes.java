@@ -27,7 +27,7 @@ public final class Lanes {
 
     static Lane forNextStep(LockedRefund refund) {
         RefundJobsRecord row = refund.row;
-        if (Schedule.dueAt(row) == null || refund.history().hasUnevaluatedFinalOutcome()) {
+        if (Schedule.claimableAt(row) == null || refund.history().hasUnevaluatedFinalOutcome()) {
             return Lane.NO_CALL;
         }
         if (row.getClaimId() != null) {

@@ -7,7 +7,6 @@ import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.ProviderKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.core.Takeover;
-import dev.refundfence.engine.books.OwnRefund;
 import dev.refundfence.engine.books.RefundColumns;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.OperatorActions;
@@ -15,6 +14,7 @@ import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.types.HoldReason;
 import dev.refundfence.engine.types.Lane;
+import dev.refundfence.engine.types.OwnRefund;
 import dev.refundfence.engine.types.Requester;
 import dev.refundfence.engine.types.WaitsFor;
 import dev.refundfence.provider.ReviewReason;
@@ -145,7 +145,7 @@ public final class Refund implements OwnRefund {
         return row.getLeaseUntil();
     }
 
-    /** New evidence makes the refund due sooner, but never before this time. */
+    /** New evidence brings the next provider call forward, but never before this time. */
     public @Nullable Instant notBefore() {
         return row.getNotBefore();
     }
@@ -206,9 +206,14 @@ public final class Refund implements OwnRefund {
         return row.getClosedAt();
     }
 
-    /** See {@link Schedule#dueAt}. */
-    public @Nullable Instant dueAt() {
-        return Schedule.dueAt(row);
+    /** The column {@code due_at}, by which the dispatcher's queues are ordered. Null if the dispatcher has nothing to do for the refund. */
+    public @Nullable Instant queuedAt() {
+        return row.getDueAt();
+    }
+
+    /** See {@link Schedule#claimableAt}. */
+    public @Nullable Instant claimableAt() {
+        return Schedule.claimableAt(row);
     }
 
     /**
@@ -302,7 +307,7 @@ public final class Refund implements OwnRefund {
     }
 
     public RefundStatus status(Instant now) {
-        Instant due = dueAt();
+        Instant due = claimableAt();
         String reason = row.getReviewReason() == null
                 ? row.getPendingReason()
                 : row.getReviewReason().word();

@@ -23,9 +23,13 @@ import org.jspecify.annotations.Nullable;
  *   <tr><td>{@link Closed}<td>any final state<td>never
  * </table>
  *
- * <p>The refund's workflow sets a timer for that time ({@link #dueAt}), and then claims the refund. The claim is granted unless sends are
- * paused or the provider's rate limit is used up. The dispatcher steps in at {@code wake_at} ({@link #wakeUpAfterChange}), or else at the
- * due time, and wakes the workflow once the rate limit has room.
+ * <p>{@code RefundPolicy} chooses the delay before a retry or a poll, which is never shorter than the provider's Retry-After. New evidence
+ * brings the call forward, as far as {@code not_before}. Evidence that proves the outcome needs no call, and makes the refund due at once.
+ *
+ * <p>The refund's workflow sets a timer for {@link #claimableAt}, and then claims the refund. The claim must queue if the provider is
+ * paused or down, if its rate limit is used up, or if the payment has too many refunds in progress. The dispatcher then takes over at
+ * {@code due_at}, which is {@code wake_at} ({@link #wakeUpAfterChange}) or else the time of the timer, and wakes the workflow once there
+ * is room (docs/explanation/dispatcher.md).
  */
 public sealed interface Schedule {
 
@@ -99,7 +103,7 @@ public sealed interface Schedule {
     }
 
     /** When a worker may next claim the refund; null if no provider call is planned. */
-    static @Nullable Instant dueAt(RefundJobsRecord row) {
+    static @Nullable Instant claimableAt(RefundJobsRecord row) {
         return row.getLeaseUntil() == null ? row.getNextRunAt() : row.getLeaseUntil();
     }
 
@@ -108,7 +112,7 @@ public sealed interface Schedule {
      * change after which no call is due. For example, after a cancel over HTTP, the waiting workflow is woken, reads the row and finishes.
      */
     static @Nullable Instant wakeUpAfterChange(RefundJobsRecord row, Instant now, boolean isChangedByItsWorkflow) {
-        if (dueAt(row) == null) {
+        if (claimableAt(row) == null) {
             return isChangedByItsWorkflow ? row.getWakeAt() : now;
         }
         if (row.getClaimId() != null) {

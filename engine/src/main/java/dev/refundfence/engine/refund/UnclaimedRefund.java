@@ -41,7 +41,7 @@ public record UnclaimedRefund(LockedRefund refund, String actor, String reason) 
     public static void lookUpSoon(LockedRefund refund, String why) {
         Refund row = refund.row();
         Instant soonest = refund.history().hasUnevaluatedFinalOutcome() ? refund.now() : refund.earliestCallAt();
-        Instant planned = row.dueAt();
+        Instant planned = row.claimableAt();
         Instant at = planned == null || soonest.isBefore(planned) ? soonest : planned;
         if (row.state() == RefundState.MANUAL_REVIEW) {
             new UnclaimedRefund(refund, Transitions.SYSTEM_ACTOR, "reconcile: " + why)

@@ -74,8 +74,8 @@ public record QueuePositions(Transactions transactions, ProviderDirectory provid
                         REFUND_JOBS.CALLER.eq(row.caller()),
                         REFUND_JOBS
                                 .DUE_AT
-                                .lt(row.dueAt())
-                                .or(REFUND_JOBS.DUE_AT.eq(row.dueAt()).and(REFUND_JOBS.ID.lt(row.id()))))
+                                .lt(row.queuedAt())
+                                .or(REFUND_JOBS.DUE_AT.eq(row.queuedAt()).and(REFUND_JOBS.ID.lt(row.id()))))
                 .limit(MAX_POSITION - 1)
                 .asTable("front"));
     }

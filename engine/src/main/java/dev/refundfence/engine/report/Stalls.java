@@ -260,7 +260,7 @@ public record Stalls(
         // Does not use the column due_at, which the dispatcher moves each time it releases the refund. By that column,
         // a refund that no workflow picks up would never look overdue.
         boolean wasDueBefore(Instant time) {
-            Instant due = row.dueAt();
+            Instant due = row.claimableAt();
             return due != null && due.isBefore(time);
         }
 

@@ -196,7 +196,8 @@ record ResolutionEffects(
         String id = Objects.requireNonNull(proposed.details().providerRefundId());
         Money moved = proposed.details().movedOrRequested(row.amount());
         LockedOutflow outflow = LockedOutflow.lockOrAdd(tx(), operatorOrigin(), OutflowKind.REFUND, id);
-        outflow.recordAsPayoutOf(row, refund.state() == RefundState.SUCCEEDED ? row.closedAt() : refund.now());
+        outflow.recordAsPayoutOf(
+                row, refund.state() == RefundState.SUCCEEDED ? Objects.requireNonNull(row.closedAt()) : refund.now());
         // If the provider has confirmed an amount meanwhile, keep it. Operators are then asked about any difference.
         if (outflow.outflow().status().proven() == null) {
             outflow.setAmount(moved);

@@ -174,7 +174,7 @@ public final class Claims {
     }
 
     private boolean mustLeaveToConfiguredWorker(LockedRefund refund) {
-        Instant due = refund.row().dueAt();
+        Instant due = refund.row().claimableAt();
         if (due == null || due.isAfter(refund.now())) {
             return false;
         }

@@ -42,7 +42,7 @@ public final class OpenRefunds {
                 return null;
             }
             Instant now = DatabaseClock.read(tx);
-            Instant due = row.dueAt();
+            Instant due = row.claimableAt();
             if (row.updatedAt().plus(IDLE_AFTER).isAfter(now)
                     || (due != null && Duration.between(due, now).abs().compareTo(IDLE_AFTER) < 0)) {
                 return null;

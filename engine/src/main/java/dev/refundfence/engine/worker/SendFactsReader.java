@@ -33,6 +33,7 @@ import dev.refundfence.provider.StopReason;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Objects;
 import java.util.Set;
 import org.jooq.Condition;
 import org.jooq.Field;
@@ -83,7 +84,7 @@ final class SendFactsReader {
                         claim.kind(),
                         claim.claimedAt(),
                         claim.claimedAt().plus(beginWithin),
-                        row.leaseUntil(),
+                        Objects.requireNonNull(row.leaseUntil()),
                         isSend ? !history.unread().isEmpty() : refund.history().hasUnevaluatedFinalOutcome()),
                 new SendFacts.Refund(
                         facts, Holds.lacksApproval(refund), history.wasInReview() && refund.hasWaitingProposal()),

@@ -1,6 +1,7 @@
 package dev.refundfence.engine.db;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.db.MetricEvent.AdmissionExpired;
@@ -8,6 +9,7 @@ import dev.refundfence.engine.db.MetricEvent.ClaimTakenOver;
 import dev.refundfence.sql.TransactionResult;
 import java.util.ArrayList;
 import java.util.List;
+import org.jooq.exception.DataAccessException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -27,6 +29,17 @@ class MetricListenerTest {
     @AfterAll
     static void close() {
         store.close();
+    }
+
+    @Test
+    void failure_after_the_commit_is_not_reported_as_a_rollback() {
+        assertThatThrownBy(() -> store.transactions.write(tx -> {
+                    tx.afterCommit(() -> {
+                        throw new DataAccessException("a step after the commit");
+                    });
+                    return true;
+                }))
+                .hasMessageStartingWith("the transaction was committed");
     }
 
     @Test

@@ -1,11 +1,14 @@
 package dev.refundfence.engine.refund;
 
+import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.services.DatabaseServer;
+import java.util.List;
 import java.util.function.Consumer;
 import org.assertj.core.api.AbstractThrowableAssert;
+import org.jooq.Table;
 import org.jooq.exception.DetachedException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -71,6 +74,23 @@ class UnfencedWritesTest {
                     copy.update();
                 })
                 .isInstanceOf(DetachedException.class);
+    }
+
+    @Test
+    void transaction_rejects_a_write_to_refunds_whose_type_the_compiler_cannot_see() {
+        for (Table<?> table : List.<Table<?>>of(REFUND_JOBS, REFUND_JOBS.as("j"), REFUND_JOBS.forceIndex("PRIMARY"))) {
+            assertRejected(
+                            store.accepted(),
+                            refund -> refund.tx
+                                    .update(table)
+                                    .set(REFUND_JOBS.ATTEMPT, 9L)
+                                    .execute())
+                    .hasMessageContaining("only the package refund");
+            assertRejected(
+                            store.accepted(),
+                            refund -> refund.tx.deleteFrom(table).execute())
+                    .hasMessageContaining("only the package refund");
+        }
     }
 
     private static void cancel(LockedRefund refund) {

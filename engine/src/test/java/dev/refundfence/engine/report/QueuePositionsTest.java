@@ -48,6 +48,16 @@ class QueuePositionsTest {
     }
 
     @Test
+    void refund_whose_admission_went_unused_queues_behind_the_others() {
+        long requeued = store.accepted();
+        store.rows.changeTime(requeued, REFUND_JOBS.NEXT_RUN_AT, "UTC_TIMESTAMP(6) - INTERVAL 1 HOUR");
+        store.accepted();
+        store.rows.changeTime(requeued, REFUND_JOBS.WAKE_AT, "UTC_TIMESTAMP(6)");
+
+        assertThat(place(requeued).position()).isEqualTo(2);
+    }
+
+    @Test
     void estimates_send_time_from_position_and_rate_limit() {
         store.queueCopiesOf(store.accepted(), 8);
         long tenth = store.accepted();

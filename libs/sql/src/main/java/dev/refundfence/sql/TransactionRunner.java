@@ -139,6 +139,10 @@ public abstract class TransactionRunner<X extends DSLContext> {
             }
             return result.value();
         } catch (RuntimeException | Error e) {
+            if (session.isCommitted && e instanceof DataAccessException) {
+                // Otherwise the work would be repeated, or reported as rolled back.
+                throw new IllegalStateException("the transaction was committed, but a step after its commit failed", e);
+            }
             session.abort(e);
             throw e;
         } finally {

@@ -1,10 +1,10 @@
 package dev.refundfence.engine.books.outbox;
 
-import dev.refundfence.engine.books.OwnRefund;
 import dev.refundfence.engine.db.Tx;
 import dev.refundfence.engine.schema.tables.records.OutboxEventsRecord;
 import dev.refundfence.engine.schema.tables.records.OutflowsRecord;
 import dev.refundfence.engine.types.OutflowState;
+import dev.refundfence.engine.types.OwnRefund;
 import java.time.Instant;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;

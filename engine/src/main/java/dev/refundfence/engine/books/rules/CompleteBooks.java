@@ -1,7 +1,6 @@
 package dev.refundfence.engine.books.rules;
 
 import dev.refundfence.core.Money;
-import dev.refundfence.engine.refund.Refund;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;

@@ -1,4 +1,4 @@
-package dev.refundfence.engine.books;
+package dev.refundfence.engine.types;
 
 import dev.refundfence.core.Money;
 import java.time.Instant;
