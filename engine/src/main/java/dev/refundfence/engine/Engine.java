@@ -92,8 +92,8 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates the services that handle refunds, and connects them. The application, the demo, the simulator and the tests all use this one wiring.
- * Creating an engine starts no thread and runs no SQL. Thread-safe.
+ * Creates the services that handle refunds, and connects them. The application, the demo, the simulator and the tests all use this one
+ * wiring. Creating an engine starts no thread and runs no SQL. Thread-safe.
  */
 public final class Engine {
 

@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A payment that is locked for one transaction. Every transaction that can move or stop money takes this lock first, and then decides from
- * the payment's refunds and outflows ({@link PaymentBooks}). Before the commit, {@link #recount} stores the resulting balance and cases. Not
- * thread-safe.
+ * the payment's refunds and outflows ({@link PaymentBooks}). Before the commit, {@link #recount} stores the resulting balance and cases.
+ * Not thread-safe.
  *
  * <p>{@link PaymentLocks} takes the lock.
  */

@@ -9,7 +9,10 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** What this instance remembers about a provider between two rounds. Only the dispatcher's thread uses the fields that are not thread-safe. */
+/**
+ * What this instance remembers about a provider between two rounds. Only the dispatcher's thread uses the fields that are not
+ * thread-safe.
+ */
 final class ProviderState {
 
     final String name;

@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  * The one entry for what providers say about refunds: responses, webhooks, lookups, listed refunds and settlement lines. Evidence needs no
  * fence, and never ends a claim.
  *
- * <p>A lookup that finds nothing is no report ({@link OutflowLookups}), and {@link OrphanMatcher} only matches reports that are stored already.
+ * <p>A lookup that finds nothing is no report ({@link OutflowLookups}), and {@link OrphanMatcher} only matches reports that are stored
+ * already.
  */
 final class Evidence {
 
@@ -85,7 +86,10 @@ final class Evidence {
         return id;
     }
 
-    /** Only the log's part of {@link #record}. That is all there is to do for a {@linkplain OutflowRecorder#leavesToItsWorker plain success}. */
+    /**
+     * Only the log's part of {@link #record}. That is all there is to do for a {@linkplain OutflowRecorder#leavesToItsWorker plain
+     * success}.
+     */
     static long appendResponse(Tx tx, Refund refund, Origin origin, CallResult call) {
         tx.reportAfterCommit(new MetricEvent.EvidenceStored(origin.source().word(), true));
         var about = new ObservationLog.RefundReference(

@@ -85,9 +85,9 @@ public final class OutflowRecorder {
     }
 
     /**
-     * Whether a response that arrives during its claim needs no outflow yet. Its worker's {@link #recordPayout} follows, and the amount stays
-     * reserved until then, so an ordinary refund writes its outflow only once. A response that says more about the payment is recorded at
-     * once, because it can make us read the payment first.
+     * Whether a response that arrives during its claim needs no outflow yet. Its worker's {@link #recordPayout} follows, and the amount
+     * stays reserved until then, so an ordinary refund writes its outflow only once. A response that says more about the payment is
+     * recorded at once, because it can make us read the payment first.
      */
     static boolean leavesToItsWorker(CallResult call) {
         Response response = call.response();
@@ -355,7 +355,9 @@ public final class OutflowRecorder {
         return outflow;
     }
 
-    /** Applies a response or webhook to this refund's outflows, if the adapter has supplied only an outcome and no {@link ReportedRefund}. */
+    /**
+     * Applies a response or webhook to this refund's outflows, if the adapter has supplied only an outcome and no {@link ReportedRefund}.
+     */
     private static void applyOutcome(LockedRefund refund, ProviderOutcome outcome, Response response, Origin origin) {
         Money requested = refund.row().amount();
         ReportedRefund reported = ReportedRefund.of(outcome, requested);

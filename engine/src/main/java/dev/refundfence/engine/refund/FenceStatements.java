@@ -24,8 +24,8 @@ import org.jooq.impl.DSL;
  * refund. Worker A wakes up and tries to reschedule it. A's statements require attempt 1, so they match no row.
  *
  * <p>Lock the refund's payment before running any of these statements. A statement that matches no row throws
- * {@link StaleFenceException}. The parameter {@code changes} is the refund's row in memory, and supplies the other changed columns. The columns of the
- * fence itself are always set explicitly here. All times come from the database's clock. Not thread-safe.
+ * {@link StaleFenceException}. The parameter {@code changes} is the refund's row in memory, and supplies the other changed columns. The
+ * columns of the fence itself are always set explicitly here. All times come from the database's clock. Not thread-safe.
  */
 record FenceStatements(Tx tx, Fence fence) {
 

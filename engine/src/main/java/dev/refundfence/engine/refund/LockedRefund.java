@@ -45,8 +45,8 @@ import org.jspecify.annotations.Nullable;
  * A refund that is locked for one transaction, together with the history that was loaded under the lock. Its {@link LockedPayment} is
  * always locked first.
  *
- * <p>The refund's state changes in three ways: {@link WokenRefund} assigns it to a worker, that worker writes through {@link ClaimedRefund}, and
- * everybody else uses {@link UnclaimedRefund}. Not thread-safe.
+ * <p>The refund's state changes in three ways: {@link WokenRefund} assigns it to a worker, that worker writes through
+ * {@link ClaimedRefund}, and everybody else uses {@link UnclaimedRefund}. Not thread-safe.
  */
 public final class LockedRefund {
     private static final int MAX_FAILURE_CODE_LENGTH = 128;
@@ -281,7 +281,10 @@ public final class LockedRefund {
         }
     }
 
-    /** The time from which new evidence or the end of a hold may make the refund due. That is now, unless the provider has asked us to wait. */
+    /**
+     * The time from which new evidence or the end of a hold may make the refund due. That is now, unless the provider has asked us to
+     * wait.
+     */
     Instant earliestCallAt() {
         return now().plus(DatabaseClock.timeLeft(now(), row.getNotBefore()));
     }

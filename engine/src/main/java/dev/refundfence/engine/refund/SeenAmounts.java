@@ -32,8 +32,8 @@ public final class SeenAmounts {
 
     /**
      * Takes an earlier refund out of what a request has seen, because it turns out to have paid that same request. For example, the shop
-     * declares 30.00 without an ID, requests 30.00, and then declares that both have the same key. Adyen's webhook adds the 30.00 again under
-     * its ID, and operators dismiss the declared copy. The webhook's copy must then stop the send as a possible duplicate.
+     * declares 30.00 without an ID, requests 30.00, and then declares that both have the same key. Adyen's webhook adds the 30.00 again
+     * under its ID, and operators dismiss the declared copy. The webhook's copy must then stop the send as a possible duplicate.
      */
     public static void subtract(Tx tx, long refundId, long minor) {
         Jobs.update(tx)

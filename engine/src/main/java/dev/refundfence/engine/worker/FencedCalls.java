@@ -39,9 +39,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Allows at most one provider call per claim, however often Temporal runs the activity. The {@link Fence} identifies the claim.
  *
- * <p>{@link CallResults} commits the call's result before {@link FencedWrites} acts on it. If the worker crashes after that commit, the next write finds the
- * stored response and decides from it. If the worker crashes between the response and that commit, the claim shows a started call with no
- * result. The outcome is then unknown, so the next call is a lookup.
+ * <p>{@link CallResults} commits the call's result before {@link FencedWrites} acts on it. If the worker crashes after that commit, the
+ * next write finds the stored response and decides from it. If the worker crashes between the response and that commit, the claim shows a
+ * started call with no result. The outcome is then unknown, so the next call is a lookup.
  *
  * <p>Thread-safe.
  */
