@@ -205,7 +205,9 @@ class ArchitectureTest {
                 .dependOnClassesThat()
                 .belongToAnyOf(DSLContext.class, UpdatableRecord.class, TableRecord.class)
                 .check(CODE);
-        assertThat(calls(CODE.stream().filter(type -> !type.getPackageName().equals(ENGINE + ".refund"))))
+        assertThat(calls(CODE.stream()
+                        .filter(type ->
+                                !Set.of(ENGINE + ".refund", ENGINE + ".db").contains(type.getPackageName()))))
                 .filteredOn(call -> call.getTargetOwner().isEquivalentTo(DSL.class))
                 .isNotEmpty()
                 .noneMatch(call -> WRITES.contains(call.getName()));

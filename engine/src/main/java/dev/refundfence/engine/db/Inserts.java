@@ -19,7 +19,7 @@ public final class Inserts {
         List<Field<?>> columns = table.fieldStream()
                 .filter(column -> rows.stream().anyMatch(row -> row.touched(column)))
                 .toList();
-        var insert = tx.insertInto(table, columns);
+        var insert = tx.insertInto(table).columns(columns);
         for (R row : rows) {
             insert = insert.values(columns.stream().map(row::get).toList());
         }

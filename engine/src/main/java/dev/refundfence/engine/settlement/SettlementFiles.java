@@ -115,19 +115,19 @@ public final class SettlementFiles {
     /** Stores 1 to {@link #CHUNK_SIZE} lines. {@code precedingLines}: how many refund lines of the file precede them. */
     public void addLines(long fileId, long precedingLines, List<SettlementLine> lines) {
         transactions.write(tx -> {
-            var insert = tx.insertInto(
-                    SETTLEMENT_LINES,
-                    SETTLEMENT_LINES.FILE_ID,
-                    SETTLEMENT_LINES.LINE,
-                    SETTLEMENT_LINES.PROVIDER_REFUND_ID,
-                    SETTLEMENT_LINES.PROVIDER_KEY,
-                    SETTLEMENT_LINES.PROVIDER_PAYMENT_IDS,
-                    SETTLEMENT_LINES.ENTRY,
-                    SETTLEMENT_LINES.STATUS,
-                    SETTLEMENT_LINES.AMOUNT_MINOR,
-                    SETTLEMENT_LINES.CURRENCY,
-                    SETTLEMENT_LINES.MAY_BE_CONVERTED,
-                    SETTLEMENT_LINES.AT);
+            var insert = tx.insertInto(SETTLEMENT_LINES)
+                    .columns(
+                            SETTLEMENT_LINES.FILE_ID,
+                            SETTLEMENT_LINES.LINE,
+                            SETTLEMENT_LINES.PROVIDER_REFUND_ID,
+                            SETTLEMENT_LINES.PROVIDER_KEY,
+                            SETTLEMENT_LINES.PROVIDER_PAYMENT_IDS,
+                            SETTLEMENT_LINES.ENTRY,
+                            SETTLEMENT_LINES.STATUS,
+                            SETTLEMENT_LINES.AMOUNT_MINOR,
+                            SETTLEMENT_LINES.CURRENCY,
+                            SETTLEMENT_LINES.MAY_BE_CONVERTED,
+                            SETTLEMENT_LINES.AT);
             for (SettlementLine line : lines) {
                 insert = insert.values(
                         fileId,
