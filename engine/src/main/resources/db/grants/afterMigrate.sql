@@ -43,6 +43,7 @@ GRANT SELECT, INSERT, UPDATE ON `${schema}`.daily_totals_alone TO ${accounts};
 GRANT SELECT, INSERT ON `${schema}`.acts_alone TO ${accounts};
 GRANT SELECT, INSERT, UPDATE, DELETE ON `${schema}`.SPRING_SESSION TO ${accounts};
 GRANT SELECT, INSERT, UPDATE, DELETE ON `${schema}`.SPRING_SESSION_ATTRIBUTES TO ${accounts};
+GRANT SELECT, INSERT, UPDATE, DELETE ON `${schema}`.desk_forms TO ${accounts};
 GRANT SELECT, INSERT, UPDATE (roles, issued_at) ON `${schema}`.sso_accounts TO ${accounts};
 GRANT SELECT ON `${schema}`.flyway_schema_history TO ${accounts};
 GRANT SELECT ON `${schema}`.database_id TO ${accounts};

@@ -3,6 +3,7 @@ package dev.refundfence.activity;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.Refunds;
 import dev.refundfence.engine.db.RecoveryModeException;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.intake.Canceller;
 import dev.refundfence.refund.CancellationResult;
 import dev.refundfence.workflow.contract.RefundActivities.CancelResult;
@@ -24,7 +25,7 @@ public record WorkflowCancels(Refunds refunds) {
                 return stored;
             }
             // The dismissal is for the audit log. It does nothing if the inbox had no room for the request.
-            refunds.dismissRejected(key, Canceller.TEMPORAL_USER, "The workflow was cancelled");
+            refunds.dismissRejected(Scope.ALL, key, Canceller.TEMPORAL_USER, "The workflow was cancelled");
             return refunds.cancel(key, Canceller.SHOP);
         });
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.engine.Engine;
 import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.intake.RejectedRequests;
 import dev.refundfence.refund.IntakeResult;
 import dev.refundfence.refund.RejectionCode;
@@ -113,11 +114,11 @@ class WorkflowRequestsTest {
         requiringSignatures.accept(wrong);
         trustingNamespace.accept(WRONG_SECRET.sign(wrong));
         trustingNamespace.accept(RefundRequest.of("other-shop", key, payment, 1500, currency));
-        assertThat(rejected.search(key)).isEmpty();
+        assertThat(rejected.search(Scope.ALL, key)).isEmpty();
 
         requiringSignatures.accept(NEW_SECRET.sign(wrong));
         trustingNamespace.accept(RefundRequest.of("shop", key + "-2", payment, 1500, currency));
-        assertThat(rejected.ofPayment("shop", List.of(payment))).hasSize(2);
+        assertThat(rejected.ofPayment(Scope.ALL, "shop", List.of(payment))).hasSize(2);
     }
 
     @Test
@@ -127,10 +128,12 @@ class WorkflowRequestsTest {
 
         requiringSignatures.recordRejection(request, "my-refund", wrongId);
         trustingNamespace.recordRejection(WRONG_SECRET.sign(request), "my-refund", wrongId);
-        assertThat(rejected.search(key)).isEmpty();
+        assertThat(rejected.search(Scope.ALL, key)).isEmpty();
 
         requiringSignatures.recordRejection(NEW_SECRET.sign(withText("encrypted", null)), "my-refund", wrongId);
-        assertThat(rejected.search(key)).singleElement().hasFieldOrPropertyWithValue("code", "workflow_id_invalid");
+        assertThat(rejected.search(Scope.ALL, key))
+                .singleElement()
+                .hasFieldOrPropertyWithValue("code", "workflow_id_invalid");
     }
 
     @Test
@@ -139,10 +142,12 @@ class WorkflowRequestsTest {
 
         requiringSignatures.recordConflict(request, CONFLICT);
         trustingNamespace.recordConflict(WRONG_SECRET.sign(request), CONFLICT);
-        assertThat(rejected.search(key)).isEmpty();
+        assertThat(rejected.search(Scope.ALL, key)).isEmpty();
 
         requiringSignatures.recordConflict(NEW_SECRET.sign(withText("encrypted", null)), CONFLICT);
-        assertThat(rejected.search(key)).singleElement().hasFieldOrPropertyWithValue("code", RejectedRequests.CONFLICT);
+        assertThat(rejected.search(Scope.ALL, key))
+                .singleElement()
+                .hasFieldOrPropertyWithValue("code", RejectedRequests.CONFLICT);
     }
 
     @Test
@@ -154,7 +159,7 @@ class WorkflowRequestsTest {
         trustingNamespace.accept(request);
         rejected.deleteResolved();
 
-        assertThat(rejected.search(key)).singleElement().hasFieldOrPropertyWithValue("amount.minor", 900L);
+        assertThat(rejected.search(Scope.ALL, key)).singleElement().hasFieldOrPropertyWithValue("amount.minor", 900L);
     }
 
     @Test
@@ -170,10 +175,10 @@ class WorkflowRequestsTest {
         requiringSignatures.recordUndecodable("", "refund/shop/" + key, UNDECODABLE);
         trustingNamespace.recordUndecodable(signed.replace("1998", "1999"), "any", UNDECODABLE);
         trustingNamespace.recordUndecodable("", "refund/other-shop/" + key, UNDECODABLE);
-        assertThat(rejected.search(key)).isEmpty();
+        assertThat(rejected.search(Scope.ALL, key)).isEmpty();
 
         requiringSignatures.recordUndecodable(signed, "any", UNDECODABLE);
-        assertThat(rejected.search(key)).singleElement().hasFieldOrPropertyWithValue("paymentId", "p");
+        assertThat(rejected.search(Scope.ALL, key)).singleElement().hasFieldOrPropertyWithValue("paymentId", "p");
     }
 
     @ParameterizedTest
@@ -181,7 +186,7 @@ class WorkflowRequestsTest {
     void workflow_id_identifies_input_that_has_no_key(String json) {
         trustingNamespace.recordUndecodable(json, "refund/shop/" + key, UNDECODABLE);
 
-        assertThat(STORE.engine.rejectedRequests.search(key)).hasSize(1);
+        assertThat(STORE.engine.rejectedRequests.search(Scope.ALL, key)).hasSize(1);
     }
 
     // If the inputs of the next two tests caused an exception, Temporal would retry the activity forever. The stuck run

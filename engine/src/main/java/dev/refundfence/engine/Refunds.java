@@ -4,6 +4,7 @@ import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.batch.Withdrawals;
 import dev.refundfence.engine.books.Payments;
 import dev.refundfence.engine.books.Payments.StoredPayment;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.intake.Cancellations;
 import dev.refundfence.engine.intake.Canceller;
 import dev.refundfence.engine.intake.PaymentRefreshes;
@@ -130,8 +131,8 @@ public final class Refunds {
      * @return false, with nothing changed, if the request is not listed
      * @throws RecoveryModeException in recovery mode
      */
-    public boolean dismissRejected(RefundKey key, String operator, String reason) {
-        boolean isDismissed = cancellations.dismissRejected(key, operator, reason);
+    public boolean dismissRejected(Scope scope, RefundKey key, String operator, String reason) {
+        boolean isDismissed = cancellations.dismissRejected(scope, key, operator, reason);
         if (isDismissed) {
             withdrawals.afterCancel(key, Canceller.SHOP, new CancellationResult.CancelledBeforeRequest(true));
         }

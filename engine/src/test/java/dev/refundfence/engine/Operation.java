@@ -7,6 +7,7 @@ import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.books.Payment;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.refund.rules.CallResult;
 import dev.refundfence.engine.review.Resolutions;
 import dev.refundfence.engine.review.rules.Proposal;
@@ -172,16 +173,21 @@ enum Operation {
     private static PreparedCall approve(StoreFixture store) {
         PreparedCall proposal = propose(store);
         long id = ((ResolutionResult.AwaitingApproval) proposal.run().apply(store)).id();
-        String effect = store.engine.reviews.proposals(List.of(id)).getFirst().effect();
+        String effect = store.engine
+                .reviews
+                .proposals(Scope.ALL, List.of(id))
+                .getFirst()
+                .effect();
         return new PreparedCall(
                 proposal.jobId(),
-                fixture -> fixture.resolutions.approve(id, effect, "bob", Resolutions.DecisionMode.SINGLE));
+                fixture -> fixture.resolutions.approve(Scope.ALL, id, effect, "bob", Resolutions.DecisionMode.SINGLE));
     }
 
     private static PreparedCall proposal(StoreFixture store, Resolution resolution) {
         long job = store.inReview().jobId();
         Proposal proposal = store.proposal(job, resolution, Proposal.Details.NONE);
-        return new PreparedCall(job, fixture -> fixture.resolutions.propose(proposal, Resolutions.DecisionMode.SINGLE));
+        return new PreparedCall(
+                job, fixture -> fixture.resolutions.propose(Scope.ALL, proposal, Resolutions.DecisionMode.SINGLE));
     }
 
     private static PreparedCall returned(StoreFixture store) {

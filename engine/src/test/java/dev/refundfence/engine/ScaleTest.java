@@ -8,6 +8,7 @@ import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.db.DatabaseChecks;
 import dev.refundfence.engine.db.PageCursor;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.refund.MetadataIndex;
 import dev.refundfence.engine.report.AuditLog;
 import dev.refundfence.engine.report.BacklogCounts;
@@ -107,11 +108,11 @@ class ScaleTest {
         var search = engine.refundSearch;
         var key = new RefundKey(SHOP, new OperationKey("unknown-a-7"));
         Map<String, Runnable> pages = new LinkedHashMap<>();
-        pages.put("work list", () -> work.page(null, WorkList.SortOrder.MONEY, 0, PAGE));
-        pages.put("work list's totals", work::totals);
+        pages.put("work list", () -> work.page(Scope.ALL, null, WorkList.SortOrder.MONEY, 0, PAGE));
+        pages.put("work list's totals", () -> work.totals(Scope.ALL));
         pages.put("alerts", counts::alerts);
         pages.put("providers' calls", counts::callsByHour);
-        pages.put("a refund's entry in the work list", () -> work.find(key));
+        pages.put("a refund's entry in the work list", () -> work.find(Scope.ALL, key));
         pages.put("a refund", () -> engine.refundQueries.details(key));
         pages.put("a payment", () -> engine.paymentQueries.details("shop", "unknown-a-7"));
         pages.put(
@@ -123,11 +124,11 @@ class ScaleTest {
                 new RefundFilter(null, Set.of(RefundState.READY), null, null, null, false, null, null, Ids.ANY),
                 new RefundFilter(null, Set.of(), null, null, "CHF", false, null, null, Ids.ANY),
                 new RefundFilter(null, Set.of(), null, null, "CHF", true, null, null, Ids.ANY))) {
-            pages.put("search " + filter, () -> search.page(filter, null, PAGE));
+            pages.put("search " + filter, () -> search.page(Scope.ALL, filter, null, PAGE));
         }
         for (String amount : List.of("100.00", "10000 JPY")) {
             var filter = new RefundFilter(amount, Set.of(), null, null, null, false, null, null, Ids.ANY);
-            pages.put("payments of " + amount, () -> search.paymentsOfAmount(filter, PAGE));
+            pages.put("payments of " + amount, () -> search.paymentsOfAmount(Scope.ALL, filter, PAGE));
         }
         return pages;
     }
@@ -137,9 +138,10 @@ class ScaleTest {
         var work = engine.workList;
         var events = engine.undeliveredEvents;
         Map<String, Runnable> lists = new LinkedHashMap<>();
-        lists.put("approvals", () -> work.awaitingDecision(Reviews.HELD_APPROVAL, null, null, PAGE));
-        lists.put("reviews", () -> work.awaitingDecision(null, null, null, PAGE));
-        lists.put("reviews of a rare reason", () -> work.awaitingDecision("fix_and_resend", null, null, PAGE));
+        lists.put("approvals", () -> work.awaitingDecision(Scope.ALL, Reviews.HELD_APPROVAL, null, null, PAGE));
+        lists.put("reviews", () -> work.awaitingDecision(Scope.ALL, null, null, null, PAGE));
+        lists.put(
+                "reviews of a rare reason", () -> work.awaitingDecision(Scope.ALL, "fix_and_resend", null, null, PAGE));
         lists.put("recent orphans", () -> reviews.recentOrphans(PAGE));
         lists.put("waiting events", () -> events.waiting(null, PAGE));
         lists.put("dead events", () -> events.undeliverable(null, PAGE));
@@ -150,8 +152,8 @@ class ScaleTest {
                         "provider", ofShop(Set.of(), "other", Ids.ANY),
                         "provider's id", ofShop(Set.of(), null, new Ids(null, "pending-a-7", null, null)),
                         "bank reference", ofShop(Set.of(), null, new Ids(null, null, "74", null)))
-                .forEach((name, filter) ->
-                        lists.put("a caller's refunds: " + name, () -> engine.refundSearch.page(filter, null, PAGE)));
+                .forEach((name, filter) -> lists.put(
+                        "a caller's refunds: " + name, () -> engine.refundSearch.page(Scope.ALL, filter, null, PAGE)));
         return lists;
     }
 
@@ -167,7 +169,7 @@ class ScaleTest {
         tasks.put("orphan matching", () -> engine.orphanMatcher.matchNext(PAGE));
         var inReview =
                 new RefundFilter(null, Set.of(RefundState.MANUAL_REVIEW), null, null, null, false, null, null, Ids.ANY);
-        tasks.put("runs of reviews", () -> engine.refundSearch.page(inReview, null, PAGE));
+        tasks.put("runs of reviews", () -> engine.refundSearch.page(Scope.ALL, inReview, null, PAGE));
         tasks.put("dispatcher", () -> engine.admissions.admitDueWork());
 
         tasks.put("event relay", () -> outbox.takeDue(SHOP, PAGE, Duration.ofHours(1)));
@@ -210,7 +212,7 @@ class ScaleTest {
                 "UPDATE refund_jobs SET review_reason = 'fix_and_resend', waits_for = 'review_fix_and_resend' WHERE operation_key = 'unknown-b-999'");
 
         assertThat(store.engine.backlogCounts.read().reviews()).containsEntry("fix_and_resend", 1L);
-        assertThat(store.engine.workList.page("fix_and_resend", WorkList.SortOrder.AGE, 0, PAGE))
+        assertThat(store.engine.workList.page(Scope.ALL, "fix_and_resend", WorkList.SortOrder.AGE, 0, PAGE))
                 .hasSize(1);
     }
 
@@ -223,11 +225,11 @@ class ScaleTest {
     private static int listed(String reason) {
         var work = store.engine.workList;
         int listed = 0;
-        List<Reviews.OpenReview> page = work.awaitingDecision(reason, null, null, 500);
+        List<Reviews.OpenReview> page = work.awaitingDecision(Scope.ALL, reason, null, null, 500);
         while (!page.isEmpty()) {
             listed += page.size();
             var after = new PageCursor(page.getLast().since(), page.getLast().id());
-            page = work.awaitingDecision(reason, null, after, 500);
+            page = work.awaitingDecision(Scope.ALL, reason, null, after, 500);
         }
         return listed;
     }

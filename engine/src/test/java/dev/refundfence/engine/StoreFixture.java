@@ -15,6 +15,7 @@ import dev.refundfence.engine.books.Payments;
 import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.db.DatabaseLogin;
 import dev.refundfence.engine.db.Databases;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.db.Tx;
 import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.AuditInfo;
@@ -467,7 +468,7 @@ public final class StoreFixture implements AutoCloseable {
 
     /** What an operator would see of this refund now. */
     public ReviewState reviewState(long jobId) {
-        return resolutions.reviewState(new Subject.OfRefund(rows.key(jobId)));
+        return resolutions.reviewState(Scope.ALL, new Subject.OfRefund(rows.key(jobId)));
     }
 
     /** A proposal by Ann, based on the refund's current state. */
@@ -483,13 +484,16 @@ public final class StoreFixture implements AutoCloseable {
 
     /** Submits the proposal, and has Bob approve it if it needs a second approval. */
     public ResolutionResult decide(Proposal proposal) {
-        ResolutionResult result = resolutions.propose(proposal, Resolutions.DecisionMode.SINGLE);
+        ResolutionResult result = resolutions.propose(Scope.ALL, proposal, Resolutions.DecisionMode.SINGLE);
         return result instanceof ResolutionResult.AwaitingApproval(long id) ? approve(id, "bob") : result;
     }
 
     public ResolutionResult approve(long proposal, String approver) {
-        String effect = engine.reviews.proposals(List.of(proposal)).getFirst().effect();
-        return resolutions.approve(proposal, effect, approver, Resolutions.DecisionMode.SINGLE);
+        String effect = engine.reviews
+                .proposals(Scope.ALL, List.of(proposal))
+                .getFirst()
+                .effect();
+        return resolutions.approve(Scope.ALL, proposal, effect, approver, Resolutions.DecisionMode.SINGLE);
     }
 
     /** Runs a statement as the schema's owner, for changes that the application's database user may not make. */

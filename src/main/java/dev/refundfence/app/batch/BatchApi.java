@@ -13,6 +13,7 @@ import dev.refundfence.engine.batch.Batches;
 import dev.refundfence.engine.batch.Batches.Actor;
 import dev.refundfence.engine.batch.LineResult;
 import dev.refundfence.engine.batch.LineWarning;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.types.LineVerdict;
 import dev.refundfence.http.Created;
 import dev.refundfence.http.ProblemCode;
@@ -62,7 +63,7 @@ public final class BatchApi {
     public BatchPage list(Caller caller, BatchPageQuery query) {
         int size = query.size();
         String cursor = query.cursor();
-        List<Batch> page = batches.list(caller, cursor == null ? null : Long.valueOf(cursor), size);
+        List<Batch> page = batches.list(Scope.of(caller), caller, cursor == null ? null : Long.valueOf(cursor), size);
         return new BatchPage(
                 page.stream().map(batch -> BatchResponse.of(batch, null, null)).toList(),
                 page.size() < size ? null : "" + page.getLast().id());
@@ -110,9 +111,7 @@ public final class BatchApi {
     }
 
     private Batch findVisibleOrThrow(Caller caller, String id) {
-        return batches.find(parseId(id))
-                .filter(batch -> batch.caller().equals(caller))
-                .orElseThrow(() -> notFound(id));
+        return batches.find(Scope.of(caller), parseId(id)).orElseThrow(() -> notFound(id));
     }
 
     private BatchResponse toResponse(Batches.CommandResult result) {

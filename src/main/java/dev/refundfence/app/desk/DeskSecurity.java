@@ -13,9 +13,11 @@ import dev.refundfence.app.desk.page.Message;
 import dev.refundfence.app.operator.AuthenticatedOperator;
 import dev.refundfence.app.operator.RequestSecurityChecks;
 import dev.refundfence.app.operator.SingleSignOn;
+import dev.refundfence.app.recovery.RecoveryMonitor;
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.app.web.HandlerRules;
 import dev.refundfence.app.web.WebConfiguration;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.DatabaseFailedException;
@@ -30,6 +32,7 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -74,6 +77,7 @@ class DeskSecurity {
     private final DeskLogins logins;
     private final ErrorPages errors;
     private final HandlerRules rules;
+    private final RecoveryMonitor recovery;
     private final boolean allowPlainHttp;
 
     DeskSecurity(
@@ -81,7 +85,9 @@ class DeskSecurity {
             DeskLogins logins,
             ErrorPages errors,
             HandlerRules rules,
+            RecoveryMonitor recovery,
             RefundsProperties properties) {
+        this.recovery = recovery;
         this.sessions = sessions;
         this.errors = errors;
         this.logins = logins;
@@ -135,7 +141,9 @@ class DeskSecurity {
             throws IOException, ServletException {
         HttpServletRequest request = (HttpServletRequest) received;
         HttpServletResponse response = (HttpServletResponse) sent;
-        request.setAttribute(CurrentUser.ATTRIBUTE, new CurrentUser("", List.of(), zone(request), Instant.now()));
+        request.setAttribute(
+                CurrentUser.ATTRIBUTE,
+                new CurrentUser("", List.of(), Scope.of(Set.of()), false, zone(request), Instant.now()));
         request.setAttribute(
                 "ownAddress",
                 request.getMethod().equals("GET") ? request.getServletPath() + querySuffix(request) : "/desk");
@@ -188,7 +196,13 @@ class DeskSecurity {
         if (operator != null) {
             request.setAttribute(
                     CurrentUser.ATTRIBUTE,
-                    new CurrentUser(operator.name(), operator.roles(), zone(request), Instant.now()));
+                    new CurrentUser(
+                            operator.name(),
+                            operator.roles(),
+                            operator.scope(),
+                            recovery.lastStatus().isOn(),
+                            zone(request),
+                            Instant.now()));
             SecurityContextHolder.setContext(new SecurityContextImpl(operator.toAuthentication()));
         }
         if (acceptBodyOrReject(request, (HttpServletResponse) response)) {

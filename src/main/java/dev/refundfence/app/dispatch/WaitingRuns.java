@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.refundfence.activity.DiscardedCancels;
 import dev.refundfence.activity.WorkflowCancels;
 import dev.refundfence.core.RefundKey;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.intake.RejectedRequests;
 import dev.refundfence.engine.worker.OpenRefunds;
 import dev.refundfence.refund.RejectionCode;
@@ -110,6 +111,7 @@ final class WaitingRuns {
     private boolean isWaitingForProvider(RefundKey key) {
         return !rejectedRequests
                 .list(
+                        Scope.ALL,
                         key.caller().value(),
                         RejectionCode.PROVIDER_UNAVAILABLE.word(),
                         key.operationKey().value(),

@@ -9,6 +9,7 @@ import dev.refundfence.engine.books.Payments;
 import dev.refundfence.engine.books.Payments.StoredPayment;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.PaymentBooks;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.evidence.DisputeInbox;
 import dev.refundfence.engine.intake.PaymentCorrections;
 import dev.refundfence.engine.intake.RegistrationResult;
@@ -238,10 +239,12 @@ class PaymentsController {
         StoredPayment stored =
                 payments.find(caller, requireValidId(paymentId)).orElseThrow(() -> notFound(caller, paymentId));
         String storedId = stored.payment().paymentId();
-        List<RefundResponse> newest =
-                refunds.page(RefundFilter.ofPayment(caller, storedId), null, MAX_REFUNDS_SHOWN).items().stream()
-                        .map(refund -> RefundResponse.of(refund, false))
-                        .toList();
+        List<RefundResponse> newest = refunds
+                .page(Scope.of(caller), RefundFilter.ofPayment(caller, storedId), null, MAX_REFUNDS_SHOWN)
+                .items()
+                .stream()
+                .map(refund -> RefundResponse.of(refund, false))
+                .toList();
         List<ExternalMoneyResponse> external = payments.externalMoney(caller, storedId, MAX_REFUNDS_SHOWN).stream()
                 .map(ExternalMoneyResponse::of)
                 .toList();

@@ -9,6 +9,7 @@ import dev.refundfence.core.PaymentIds;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.core.Takeover;
 import dev.refundfence.engine.Refunds;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.intake.Canceller;
 import dev.refundfence.engine.intake.RequestSource;
 import dev.refundfence.engine.report.QueuePositions;
@@ -237,7 +238,7 @@ class RefundsController {
     @Operation(operationId = "getRefund", summary = "Get a refund")
     RefundResponse show(Principal caller, @PathVariable String operationKey) {
         RefundKey key = parseKey(caller.getName(), operationKey);
-        RefundQueries.RefundWithExtras found = orNotFound(queries.find(key), operationKey);
+        RefundQueries.RefundWithExtras found = orNotFound(queries.find(Scope.of(key.caller()), key), operationKey);
         return RefundResponse.of(found, false, queuePositions.find(found.refund()));
     }
 
@@ -253,7 +254,11 @@ class RefundsController {
     @GetMapping
     @Operation(operationId = "listRefunds", summary = "List refunds, newest first")
     RefundPage list(Principal caller, @Valid @ParameterObject RefundListParameters query) {
-        RefundSearch.Page found = search.page(query.toFilter(caller.getName()), query.parseCursor(), query.pageSize());
+        RefundSearch.Page found = search.page(
+                Scope.of(new Caller(caller.getName())),
+                query.toFilter(caller.getName()),
+                query.parseCursor(),
+                query.pageSize());
         return new RefundPage(
                 found.items().stream()
                         .map(refund -> RefundResponse.of(refund, false))
@@ -312,7 +317,7 @@ class RefundsController {
             @Nullable RefundResponse refund) {}
 
     private CancelResponse toCancelResponse(RefundKey key, @Nullable String failureCode) {
-        RefundQueries.RefundWithExtras refund = queries.find(key);
+        RefundQueries.RefundWithExtras refund = queries.find(Scope.of(key.caller()), key);
         return new CancelResponse(
                 key.operationKey().value(),
                 RefundState.CANCELLED.word(),
@@ -321,7 +326,8 @@ class RefundsController {
     }
 
     private RefundResponse loadResponse(RefundKey key, boolean replayed) {
-        RefundQueries.RefundWithExtras refund = Objects.requireNonNull(queries.find(key), "refunds are never deleted");
+        RefundQueries.RefundWithExtras refund =
+                Objects.requireNonNull(queries.find(Scope.of(key.caller()), key), "refunds are never deleted");
         return RefundResponse.of(refund, replayed);
     }
 

@@ -1,11 +1,14 @@
 package dev.refundfence.app.operator;
 
 import dev.refundfence.app.settings.RefundsProperties.Operator;
+import dev.refundfence.engine.db.Scope;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.security.authentication.UsernamePasswordAuthenticationToken;
+import org.springframework.security.core.Authentication;
 import org.springframework.security.core.authority.AuthorityUtils;
 
 /**
@@ -17,8 +20,8 @@ import org.springframework.security.core.authority.AuthorityUtils;
  */
 public record AuthenticatedOperator(String name, List<String> authorities) {
 
-    static final String CALLER_PREFIX = "caller:";
-    static final String ALL_CALLERS = "all-callers";
+    private static final String CALLER_PREFIX = "caller:";
+    private static final String ALL_CALLERS = "all-callers";
 
     public static AuthenticatedOperator of(Operator account) {
         return new AuthenticatedOperator(
@@ -31,6 +34,22 @@ public record AuthenticatedOperator(String name, List<String> authorities) {
         Stream<String> visible =
                 callers == null ? Stream.of(ALL_CALLERS) : callers.stream().map(caller -> CALLER_PREFIX + caller);
         return roles.isEmpty() ? roles : Stream.concat(roles.stream(), visible).toList();
+    }
+
+    /** The callers whose data the logged-in operator may see. */
+    public static Scope scopeOf(Authentication operator) {
+        return new AuthenticatedOperator(
+                        operator.getName(), List.copyOf(AuthorityUtils.authorityListToSet(operator.getAuthorities())))
+                .scope();
+    }
+
+    public Scope scope() {
+        return authorities.contains(ALL_CALLERS)
+                ? Scope.ALL
+                : Scope.of(authorities.stream()
+                        .filter(authority -> authority.startsWith(CALLER_PREFIX))
+                        .map(authority -> authority.substring(CALLER_PREFIX.length()))
+                        .collect(Collectors.toSet()));
     }
 
     public List<String> roles() {

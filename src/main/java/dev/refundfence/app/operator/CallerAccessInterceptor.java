@@ -1,18 +1,13 @@
 package dev.refundfence.app.operator;
 
-import dev.refundfence.engine.db.VisibleCallers;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.http.ProblemException;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
-import org.springframework.security.authentication.AnonymousAuthenticationToken;
 import org.springframework.security.core.Authentication;
-import org.springframework.security.core.authority.AuthorityUtils;
-import org.springframework.security.core.context.SecurityContextHolder;
 import org.springframework.web.method.HandlerMethod;
 import org.springframework.web.servlet.HandlerInterceptor;
 import org.springframework.web.servlet.HandlerMapping;
@@ -24,7 +19,7 @@ import org.springframework.web.servlet.HandlerMapping;
  * <ol>
  *   <li>a handler without {@link CallerScoped} is rejected, such as the providers' page, the audit log and every new route;
  *   <li>a request whose parameter or path variable {@code caller} specifies another caller is rejected;
- *   <li>the rest runs with {@link VisibleCallers}, so that lists, search, batches and proposals have only the rows of {@code shop}.
+ *   <li>the rest passes the operator's {@link Scope} to each query, so that lists, search, batches and proposals have only the rows of {@code shop}.
  * </ol>
  */
 public final class CallerAccessInterceptor implements HandlerInterceptor {
@@ -36,30 +31,14 @@ public final class CallerAccessInterceptor implements HandlerInterceptor {
     // operator is rejected.
     private static final Set<String> CROSS_CALLER_CAUSES = Set.of("orphans", "events");
 
-    /** Whether this thread serves an operator who may not see all callers. */
-    public static boolean isOperatorLimitedToSomeCallers() {
-        return visibleCallers() != null;
-    }
-
-    /** The callers that the current operator may see; null if all, or if nobody is logged in. */
-    private static @Nullable Set<String> visibleCallers() {
-        Authentication operator = SecurityContextHolder.getContext().getAuthentication();
-        if (operator == null || operator instanceof AnonymousAuthenticationToken) {
-            return null;
-        }
-        Set<String> authorities = AuthorityUtils.authorityListToSet(operator.getAuthorities());
-        return authorities.contains(AuthenticatedOperator.ALL_CALLERS)
-                ? null
-                : authorities.stream()
-                        .filter(authority -> authority.startsWith(AuthenticatedOperator.CALLER_PREFIX))
-                        .map(authority -> authority.substring(AuthenticatedOperator.CALLER_PREFIX.length()))
-                        .collect(Collectors.toSet());
-    }
-
     @Override
     public boolean preHandle(HttpServletRequest request, HttpServletResponse response, Object handler) {
-        Set<String> callers = visibleCallers();
-        if (callers == null) {
+        // Spring Security has decided what a visitor who is not logged in may see.
+        if (!(request.getUserPrincipal() instanceof Authentication operator)) {
+            return true;
+        }
+        Scope scope = AuthenticatedOperator.scopeOf(operator);
+        if (!scope.isLimited()) {
             return true;
         }
         boolean isOpen = (handler instanceof HandlerMethod method && method.hasMethodAnnotation(CallerScoped.class))
@@ -67,17 +46,11 @@ public final class CallerAccessInterceptor implements HandlerInterceptor {
         if (!isOpen
                 || pathAndParameterValues(request, "cause").anyMatch(CROSS_CALLER_CAUSES::contains)
                 || !pathAndParameterValues(request, "caller")
-                        .allMatch(caller -> caller.isEmpty() || callers.contains(caller))) {
+                        .allMatch(caller -> caller.isEmpty() || scope.includes(caller))) {
             throw accessDenied();
         }
-        VisibleCallers.limitTo(callers);
-        return true;
-    }
 
-    @Override
-    public void afterCompletion(
-            HttpServletRequest request, HttpServletResponse response, Object handler, @Nullable Exception failure) {
-        VisibleCallers.reset();
+        return true;
     }
 
     static ProblemException accessDenied() {

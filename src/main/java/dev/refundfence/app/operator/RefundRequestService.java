@@ -1,7 +1,7 @@
 package dev.refundfence.app.operator;
 
 import dev.refundfence.engine.Refunds;
-import dev.refundfence.engine.db.VisibleCallers;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.intake.RequestSource;
 import dev.refundfence.engine.review.Reviews;
 import dev.refundfence.refund.IntakeResult;
@@ -59,18 +59,18 @@ public final class RefundRequestService {
             @Nullable Long refundableMinor) {}
 
     /** Requests the refund. It waits for a second approval, unless the approval limits exempt it. */
-    public RequestResult request(OperatorRefund refund, RequestSource.Operator operator) {
-        return validateAndRun(refund, request -> refunds.request(request, operator));
+    public RequestResult request(Scope scope, OperatorRefund refund, RequestSource.Operator operator) {
+        return validateAndRun(scope, refund, request -> refunds.request(request, operator));
     }
 
     /** A dry run of {@link #request}, which stores nothing. */
-    public RequestResult preview(OperatorRefund refund, RequestSource.Operator operator) {
-        return validateAndRun(refund, request -> refunds.preview(request, operator));
+    public RequestResult preview(Scope scope, OperatorRefund refund, RequestSource.Operator operator) {
+        return validateAndRun(scope, refund, request -> refunds.preview(request, operator));
     }
 
     private static RequestResult validateAndRun(
-            OperatorRefund refund, Function<ValidRefundRequest, IntakeResult> action) {
-        if (!VisibleCallers.isVisible(refund.caller())) {
+            Scope scope, OperatorRefund refund, Function<ValidRefundRequest, IntakeResult> action) {
+        if (!scope.includes(refund.caller())) {
             throw CallerAccessInterceptor.accessDenied();
         }
         var refundRequest = new RefundRequest(

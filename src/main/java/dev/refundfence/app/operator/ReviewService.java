@@ -1,5 +1,6 @@
 package dev.refundfence.app.operator;
 
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.review.Resolutions;
 import dev.refundfence.engine.review.Reviews.OpenReview;
 import dev.refundfence.engine.review.rules.ResolutionResult;
@@ -43,8 +44,8 @@ public final class ReviewService {
     /** A decision's ID and its status: {@code applied}, {@code awaiting_approval} or {@code rejected}. */
     public record Outcome(long id, String status) {}
 
-    public ReviewState reviewStateOrThrow(Subject subject) {
-        ReviewState state = resolutions.reviewState(subject);
+    public ReviewState reviewStateOrThrow(Scope scope, Subject subject) {
+        ReviewState state = resolutions.reviewState(scope, subject);
         if (state == null) {
             throw new ProblemException(RequestProblem.NOT_FOUND, "no such refund or payment");
         }
@@ -52,22 +53,22 @@ public final class ReviewService {
     }
 
     /** Loads the state of each entry's refund or payment, with a fixed number of SQL statements. */
-    public Map<Subject, ReviewState> reviewStates(List<OpenReview> entries) {
+    public Map<Subject, ReviewState> reviewStates(Scope scope, List<OpenReview> entries) {
         return resolutions.reviewStates(
-                entries.stream().map(OpenReview::subject).toList());
+                scope, entries.stream().map(OpenReview::subject).toList());
     }
 
-    public Outcome applyOrPropose(Subject subject, ResolutionBody body, String operator) {
-        return outcomeOrThrow(resolutions.propose(body.toProposal(subject, operator), mode));
+    public Outcome applyOrPropose(Scope scope, Subject subject, ResolutionBody body, String operator) {
+        return outcomeOrThrow(resolutions.propose(scope, body.toProposal(subject, operator), mode));
     }
 
     /** Approves another operator's proposed decision. {@code effect} must equal the description of it that the approver was shown. */
-    public Outcome approve(long id, String effect, String operator) {
-        return outcomeOrThrow(resolutions.approve(id, effect, operator, mode));
+    public Outcome approve(Scope scope, long id, String effect, String operator) {
+        return outcomeOrThrow(resolutions.approve(scope, id, effect, operator, mode));
     }
 
-    public Outcome reject(long id, @Nullable String reason, String operator) {
-        return outcomeOrThrow(resolutions.reject(id, ResolutionBody.requireText("reason", reason), operator));
+    public Outcome reject(Scope scope, long id, @Nullable String reason, String operator) {
+        return outcomeOrThrow(resolutions.reject(scope, id, ResolutionBody.requireText("reason", reason), operator));
     }
 
     /** Converts and logs the engine's result. Throws a {@link ProblemException} for a rejection. */

@@ -10,6 +10,7 @@ import dev.refundfence.app.support.OperatorProbe;
 import dev.refundfence.app.support.Purchase;
 import dev.refundfence.app.support.SharedStack;
 import dev.refundfence.app.support.Shop;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.report.WorkList;
 import dev.refundfence.engine.review.Reviews;
 import dev.refundfence.http.webhook.Receiver;
@@ -274,7 +275,7 @@ class DuplicateRuleIT {
 
     /** The reason of each entry that the desk's inbox lists for this payment. */
     private List<String> inbox(Purchase purchase) {
-        return workList.page(null, WorkList.SortOrder.AGE, 0, Reviews.MAX_PAGE_SIZE).stream()
+        return workList.page(Scope.ALL, null, WorkList.SortOrder.AGE, 0, Reviews.MAX_PAGE_SIZE).stream()
                 .filter(entry -> entry.paymentId().equals(purchase.id()))
                 .map(entry -> entry.reason())
                 .toList();

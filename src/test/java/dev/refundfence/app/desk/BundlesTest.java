@@ -53,8 +53,8 @@ class BundlesTest {
 
     private static final Path HOME = Folders.home();
     private static final Path RESOURCES = HOME.resolve("src/main/resources/desk");
-    private static final Map<String, String> ENGLISH = bundle("messages.properties");
-    private static final Map<String, String> CHINESE = bundle("messages_zh_TW.properties");
+    private static final Map<String, String> ENGLISH = bundle(".properties");
+    private static final Map<String, String> CHINESE = bundle("_zh_TW.properties");
     private static final String TEMPLATES = text(RESOURCES.resolve("templates"), ".html");
     private static final String CODE = text(HOME.resolve("src/main/java/dev/refundfence/app/desk"), ".java");
 
@@ -242,8 +242,8 @@ class BundlesTest {
     private static Set<String> namedKeys() {
         Set<String> keys = all("#\\{" + KEY, TEMPLATES);
         keys.addAll(all("\"" + KEY + "\"", CODE));
-        // The names of the bundles and of a webjar.
-        keys.removeAll(Set.of("desk.messages", "htmx.org"));
+        // The name of a webjar.
+        keys.remove("htmx.org");
         return keys;
     }
 
@@ -265,10 +265,11 @@ class BundlesTest {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    private static Map<String, String> bundle(String name) {
+    private static Map<String, String> bundle(String ending) {
         // A repeated key fails here.
-        return text(RESOURCES.resolve(name), "")
-                .lines()
+        return Messages.BUNDLES.stream()
+                .flatMap(name ->
+                        text(RESOURCES.resolve("messages/" + name + ending), "").lines())
                 .filter(line -> !line.isEmpty() && !line.startsWith("#"))
                 .map(line -> line.split("=", 2))
                 .collect(Collectors.toMap(entry -> entry[0], entry -> entry[1]));

@@ -10,6 +10,7 @@ import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.batch.BatchLine;
 import dev.refundfence.engine.batch.BatchUploads;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.intake.RequestSource;
 import dev.refundfence.engine.review.rules.Subject;
 import dev.refundfence.refund.IntakeResult;
@@ -282,7 +283,7 @@ class CallerAccessTest {
         Scene() {
             var line = new RefundRequestService.OperatorRefund(
                     "shop", asked, payment, 100, "EUR", "goodwill", false, null, null);
-            desk.context.getBean(RefundRequestService.class).request(line, RequestSource.operator("ann"));
+            desk.context.getBean(RefundRequestService.class).request(Scope.ALL, line, RequestSource.operator("ann"));
             values.put("returned", "" + store.returned(store.closedAsSucceeded().jobId()));
             values.put("batch", upload("state = 'checked'"));
         }
@@ -295,7 +296,7 @@ class CallerAccessTest {
 
         private String value(String name) {
             var key = new RefundKey(StoreFixture.SHOP, new OperationKey(asked));
-            var request = store.resolutions.reviewState(new Subject.OfRefund(key));
+            var request = store.resolutions.reviewState(Scope.ALL, new Subject.OfRefund(key));
             return switch (name) {
                 case "payment" -> payment;
                 case "asked" -> asked;

@@ -10,6 +10,7 @@ import dev.refundfence.app.desk.refund.DecisionForm;
 import dev.refundfence.app.desk.review.BulkForms;
 import dev.refundfence.app.operator.ResolutionBody;
 import dev.refundfence.core.Money;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.settlement.DifferenceKind;
 import dev.refundfence.http.ProblemException;
 import java.time.Instant;
@@ -24,7 +25,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The desk's words and formats. */
 class FormatsTest {
 
-    private static final CurrentUser USER = new CurrentUser("ann", List.of(), ZoneOffset.UTC, Instant.EPOCH);
+    private static final CurrentUser USER =
+            new CurrentUser("ann", List.of(), Scope.ALL, false, ZoneOffset.UTC, Instant.EPOCH);
 
     @Test
     void discrepancies_are_worded_the_same_on_screen_and_in_downloads() {

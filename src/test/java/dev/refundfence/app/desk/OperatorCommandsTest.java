@@ -8,6 +8,7 @@ import dev.refundfence.app.desk.refund.RefundViewModels;
 import dev.refundfence.app.support.OperatorClient;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.ProviderOutcome;
 import java.time.Instant;
@@ -160,7 +161,7 @@ class OperatorCommandsTest {
         assertThat(desk.as("bob").open("/desk?cause=held_approval").text()).contains("€15.00", "Ledger · default");
         return store.engine
                 .workList
-                .find(RefundViewModels.parseKey("shop", payment))
+                .find(Scope.ALL, RefundViewModels.parseKey("shop", payment))
                 .id();
     }
 

@@ -10,6 +10,7 @@ import dev.refundfence.engine.batch.BatchLine;
 import dev.refundfence.engine.batch.BatchRunner;
 import dev.refundfence.engine.batch.BatchUploads;
 import dev.refundfence.engine.batch.Batches;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.types.BatchState;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -53,7 +54,8 @@ public final class SampleBatch {
     /** Also approves the batch, without confirming any warning. */
     public long start() {
         long id = check();
-        assertThat(batches.start(id, Batches.Actor.operator("bob"), batch(id).digest(), Set.of()))
+        assertThat(batches.start(
+                        id, Batches.Actor.operator(Scope.ALL, "bob"), batch(id).digest(), Set.of()))
                 .isInstanceOf(Batches.CommandResult.Done.class);
         return id;
     }
@@ -63,7 +65,7 @@ public final class SampleBatch {
     }
 
     private Batch batch(long id) {
-        return batches.find(id).orElseThrow();
+        return batches.find(Scope.ALL, id).orElseThrow();
     }
 
     private BatchRunner runner() {

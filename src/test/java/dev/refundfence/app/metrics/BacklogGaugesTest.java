@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.Reports;
 import dev.refundfence.engine.books.Origin;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderOutcome.Declined;
 import dev.refundfence.provider.ProviderOutcome.Succeeded;
@@ -115,7 +116,7 @@ class BacklogGaugesTest {
                 .as("as many as the desk lists")
                 .isEqualTo(scene.engine
                         .workList
-                        .awaitingDecision(null, null, null, 100)
+                        .awaitingDecision(Scope.ALL, null, null, null, 100)
                         .size());
     }
 

@@ -16,6 +16,7 @@ import dev.refundfence.engine.Reports;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.books.Payment;
 import dev.refundfence.engine.db.Databases;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.dispatch.Admissions;
 import dev.refundfence.engine.dispatch.PermitBalances;
@@ -133,7 +134,10 @@ public final class RefundScene {
 
     /** A webhook that counts as proof reports this outcome for the refund. */
     void proven(Fence fence, ProviderOutcome outcome) {
-        String key = engine.refundQueries.find(key(fence.jobId())).refund().providerKey();
+        String key = engine.refundQueries
+                .find(Scope.ALL, key(fence.jobId()))
+                .refund()
+                .providerKey();
         engine.evidenceInbox.store(
                 Reports.webhooks("ledger", "default", true),
                 new ProviderEvent(

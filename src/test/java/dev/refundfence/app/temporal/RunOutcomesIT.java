@@ -17,6 +17,7 @@ import dev.refundfence.app.support.InJvmApplication;
 import dev.refundfence.app.support.Shop;
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.books.Payment;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.intake.RejectedRequests;
 import dev.refundfence.engine.intake.RejectedRequests.RejectedRequest;
 import dev.refundfence.fake.FakeProvider;
@@ -464,7 +465,7 @@ class RunOutcomesIT {
     }
 
     private List<RejectedRequest> inbox() {
-        return application.getBean(RejectedRequests.class).list("shop", "", key, 0);
+        return application.getBean(RejectedRequests.class).list(Scope.ALL, "shop", "", key, 0);
     }
 
     private void assertPaidOnce(WorkflowStub run) {

@@ -9,6 +9,7 @@ import dev.refundfence.app.stripe.StripeAccount;
 import dev.refundfence.app.support.Guide;
 import dev.refundfence.app.support.InJvmApplication;
 import dev.refundfence.app.support.Shop;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.intake.RejectedRequests;
 import dev.refundfence.fake.FakeStripe;
 import dev.refundfence.services.Processes;
@@ -147,11 +148,11 @@ class SignedWorkflowIT {
         RejectedRequests inbox = application.getBean(RejectedRequests.class);
         Map<Object, Object> unsigned = withField(request, "amountMinor", 19.99 * 100);
         assertRejected(unsigned, "body_invalid");
-        assertThat(inbox.search(key)).isEmpty();
+        assertThat(inbox.search(Scope.ALL, key)).isEmpty();
 
         assertRejected(signWithPython(unsigned), "body_invalid");
 
-        assertThat(inbox.search(key)).hasSize(1);
+        assertThat(inbox.search(Scope.ALL, key)).hasSize(1);
     }
 
     private static Map<?, ?> signWithPython(Object input) throws Exception {

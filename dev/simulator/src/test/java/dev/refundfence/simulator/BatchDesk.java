@@ -14,6 +14,7 @@ import dev.refundfence.engine.batch.Batches.Actor;
 import dev.refundfence.engine.batch.LineResult;
 import dev.refundfence.engine.batch.LineWarning;
 import dev.refundfence.engine.batch.Withdrawals;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.intake.Canceller;
 import dev.refundfence.engine.types.BatchPauseReason;
 import dev.refundfence.engine.types.BatchState;
@@ -100,7 +101,7 @@ final class BatchDesk {
     }
 
     Batch find(long id) {
-        Batch batch = batches.find(id).orElseThrow();
+        Batch batch = batches.find(Scope.ALL, id).orElseThrow();
         if (product.scenario.hasSellers() && batch.pause() == BatchPauseReason.LOW_BALANCE) {
             throw new IllegalStateException("one seller's balance has paused a batch");
         }
@@ -114,7 +115,7 @@ final class BatchDesk {
     /** An operator approves the batch if it needs that, and otherwise the shop starts it. */
     boolean start(Batch batch, Set<LineWarning> confirmed) {
         product.tick();
-        Actor actor = batch.needsApproval() ? Actor.operator(Desk.SECOND) : Actor.caller(Product.SHOP);
+        Actor actor = batch.needsApproval() ? Actor.operator(Scope.ALL, Desk.SECOND) : Actor.caller(Product.SHOP);
         return batches.start(batch.id(), actor, batch.digest(), confirmed) instanceof Batches.CommandResult.Done;
     }
 
@@ -128,13 +129,14 @@ final class BatchDesk {
         Batch batch = find(id);
         if (batch.state() == BatchState.PAUSED && batch.pause() != BatchPauseReason.DAILY_LIMIT) {
             product.tick();
-            batches.resume(id, Actor.operator(Desk.SECOND));
+            batches.resume(id, Actor.operator(Scope.ALL, Desk.SECOND));
         }
     }
 
     boolean cancel(long id) {
         product.tick();
-        return batches.cancel(id, Actor.operator(Desk.FIRST), "wrong file") instanceof Batches.CommandResult.Done;
+        return batches.cancel(id, Actor.operator(Scope.ALL, Desk.FIRST), "wrong file")
+                instanceof Batches.CommandResult.Done;
     }
 
     /** Returns the id of the new batch; null if that is rejected. */
@@ -160,7 +162,7 @@ final class BatchDesk {
     /** An operator withdraws a checked line on its page. */
     boolean withdrawLine(long id, int line) {
         product.tick();
-        return isCancelled(withdrawals.withdrawLine(id, line, Desk.FIRST, "took a voucher"));
+        return isCancelled(withdrawals.withdrawLine(Scope.ALL, id, line, Desk.FIRST, "took a voucher"));
     }
 
     private static boolean isCancelled(CancellationResult answer) {
@@ -170,15 +172,17 @@ final class BatchDesk {
 
     /** By the id of their batch, how many unpaid lines the inbox shows. */
     Map<Long, Integer> unpaidLinesInInbox() {
-        return batches.listWithUnhandledLines(100).stream().collect(Collectors.toMap(Batch::id, Batch::unhandledLines));
+        return batches.listWithUnhandledLines(Scope.ALL, 100).stream()
+                .collect(Collectors.toMap(Batch::id, Batch::unhandledLines));
     }
 
     boolean markHandled(long id, int seenLines) {
         product.tick();
-        return batches.markHandled(id, Desk.FIRST, seenLines, "wrong file") instanceof Batches.CommandResult.Done;
+        return batches.markHandled(Scope.ALL, id, Desk.FIRST, seenLines, "wrong file")
+                instanceof Batches.CommandResult.Done;
     }
 
     private static Actor actor(boolean isOperator) {
-        return isOperator ? Actor.operator(Desk.FIRST) : Actor.caller(Product.SHOP);
+        return isOperator ? Actor.operator(Scope.ALL, Desk.FIRST) : Actor.caller(Product.SHOP);
     }
 }

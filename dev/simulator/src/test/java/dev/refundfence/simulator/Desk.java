@@ -8,6 +8,7 @@ import dev.refundfence.engine.Engine;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.PaymentBooks;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl;
 import dev.refundfence.engine.intake.Canceller;
 import dev.refundfence.engine.report.RefundDetails;
@@ -209,7 +210,7 @@ final class Desk {
     /** The list as people see it. It is slow to read, so it is kept until anything else uses the database. */
     List<Case> inbox() {
         if (inboxAsOf != product.stage.transactions()) {
-            inbox = engine.workList.page(null, WorkList.SortOrder.AGE, 0, 100).stream()
+            inbox = engine.workList.page(Scope.ALL, null, WorkList.SortOrder.AGE, 0, 100).stream()
                     .map(item -> new Case(
                             Product.payment(item.paymentId()),
                             item.operationKey(),
@@ -245,7 +246,7 @@ final class Desk {
             pages.clear();
         }
         Page page = pages.computeIfAbsent(subject(payment, request), subject -> {
-            ReviewState standing = resolutions.reviewState(subject);
+            ReviewState standing = resolutions.reviewState(Scope.ALL, subject);
             return standing == null ? null : page(payment, request, standing);
         });
         pagesAsOf = product.stage.transactions();
@@ -328,7 +329,7 @@ final class Desk {
                 details,
                 new Proposal.Justification("the dashboard", "decision " + ++commands),
                 FIRST);
-        return switch (resolutions.propose(proposal, Resolutions.DecisionMode.SINGLE)) {
+        return switch (resolutions.propose(Scope.ALL, proposal, Resolutions.DecisionMode.SINGLE)) {
             case ResolutionResult.Applied applied -> new Answer.Applied();
             case ResolutionResult.AwaitingApproval waiting -> new Answer.Waits(waiting.id());
             case ResolutionResult.Rejected early
@@ -342,14 +343,17 @@ final class Desk {
 
     boolean approve(long proposal) {
         product.tick();
-        String effect = engine.reviews.proposals(List.of(proposal)).getFirst().effect();
-        return resolutions.approve(proposal, effect, SECOND, Resolutions.DecisionMode.SINGLE)
+        String effect = engine.reviews
+                .proposals(Scope.ALL, List.of(proposal))
+                .getFirst()
+                .effect();
+        return resolutions.approve(Scope.ALL, proposal, effect, SECOND, Resolutions.DecisionMode.SINGLE)
                 instanceof ResolutionResult.Applied;
     }
 
     void reject(long proposal) {
         product.tick();
-        resolutions.reject(proposal, "we take it from here", SECOND);
+        resolutions.reject(Scope.ALL, proposal, "we take it from here", SECOND);
     }
 
     /** Approves or rejects a refund that is held for that. Returns whether it was. */
@@ -359,10 +363,11 @@ final class Desk {
         if (details == null || !HoldReason.APPROVAL.word().equals(details.hold())) {
             return false;
         }
-        ReviewState waiting = resolutions.reviewState(new Subject.OfRefund(Product.key(request)));
+        ReviewState waiting = resolutions.reviewState(Scope.ALL, new Subject.OfRefund(Product.key(request)));
         ResolutionResult answer = approve
-                ? resolutions.approve(waiting.proposal(), waiting.effect(), SECOND, Resolutions.DecisionMode.SINGLE)
-                : resolutions.reject(waiting.proposal(), "not owed", FIRST);
+                ? resolutions.approve(
+                        Scope.ALL, waiting.proposal(), waiting.effect(), SECOND, Resolutions.DecisionMode.SINGLE)
+                : resolutions.reject(Scope.ALL, waiting.proposal(), "not owed", FIRST);
         return !(answer instanceof ResolutionResult.Rejected);
     }
 

@@ -9,6 +9,7 @@ import dev.refundfence.core.Truncate;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.Inserts;
 import dev.refundfence.engine.db.OperatorActions;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.db.Tx;
 import dev.refundfence.engine.refund.Transitions;
@@ -138,7 +139,7 @@ public record BatchUploads(Transactions transactions) {
         row.setTotals("[]");
         row.setNeedsApproval(file.operator() != null);
         row.setCreatedAt(now);
-        row.setChangedBy(new Batches.Actor(file.caller(), file.operator()).name());
+        row.setChangedBy(new Batches.Actor(Scope.of(file.caller()), file.caller(), file.operator()).name());
         row.setChangedAt(now);
         return row;
     }

@@ -9,9 +9,9 @@ import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.OperatorActions;
 import dev.refundfence.engine.db.RecoveryMode;
 import dev.refundfence.engine.db.RecoveryModeException;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.db.Tx;
-import dev.refundfence.engine.db.VisibleCallers;
 import dev.refundfence.engine.intake.Cancellations;
 import dev.refundfence.engine.review.OperatorPermissions;
 import dev.refundfence.engine.schema.tables.records.BatchesRecord;
@@ -39,13 +39,14 @@ public record Batches(Transactions transactions, Cancellations cancellations, Op
     private static final Condition UPLOAD_IS_COMPLETE = BATCHES.STATE.ne(BatchState.UPLOADING);
 
     /** Who gives a command: an operator, or a caller if {@code operator} is null. A caller sees only its batches. */
-    public record Actor(@Nullable Caller caller, @Nullable String operator) {
+    public record Actor(
+            Scope scope, @Nullable Caller caller, @Nullable String operator) {
         public static Actor caller(Caller caller) {
-            return new Actor(caller, null);
+            return new Actor(Scope.of(caller), caller, null);
         }
 
-        public static Actor operator(String name) {
-            return new Actor(null, name);
+        public static Actor operator(Scope scope, String name) {
+            return new Actor(scope, null, name);
         }
 
         String name() {
@@ -78,10 +79,10 @@ public record Batches(Transactions transactions, Cancellations cancellations, Op
     }
 
     /** Empty if there is no such batch. The batch may be any caller's, so check that before showing it to a caller. */
-    public Optional<Batch> find(long id) {
+    public Optional<Batch> find(Scope scope, long id) {
         return transactions
                 .read(tx -> tx.fetchOptional(BATCHES, BATCHES.ID.eq(id), UPLOAD_IS_COMPLETE))
-                .filter(row -> VisibleCallers.isVisible(row.getCaller()))
+                .filter(row -> scope.includes(row.getCaller()))
                 .map(Batch::of);
     }
 
@@ -91,8 +92,9 @@ public record Batches(Transactions transactions, Cancellations cancellations, Op
      * @param caller null for all callers
      * @param beforeId the id of the previous page's last batch; null for the first page
      */
-    public List<Batch> list(@Nullable Caller caller, @Nullable Long beforeId, int limit) {
+    public List<Batch> list(Scope scope, @Nullable Caller caller, @Nullable Long beforeId, int limit) {
         return list(
+                scope,
                 DSL.and(
                         caller == null ? DSL.noCondition() : BATCHES.CALLER.eq(caller.value()),
                         beforeId == null ? DSL.noCondition() : BATCHES.ID.lt(beforeId)),
@@ -100,9 +102,10 @@ public record Batches(Transactions transactions, Cancellations cancellations, Op
     }
 
     /** At most {@code limit} batches that are paused or wait for an approver, of all callers, the newest first. */
-    public List<Batch> listPausedOrAwaitingApproval(int limit) {
+    public List<Batch> listPausedOrAwaitingApproval(Scope scope, int limit) {
         Condition awaitsApproval = BATCHES.STATE.eq(BatchState.CHECKED).and(BATCHES.NEEDS_APPROVAL.isTrue());
         return list(
+                scope,
                 BATCHES.ENDED_AT
                         .isNull()
                         .and(BATCHES.STATE.eq(BatchState.PAUSED).or(awaitsApproval)),
@@ -110,13 +113,13 @@ public record Batches(Transactions transactions, Cancellations cancellations, Op
     }
 
     /** At most {@code limit} batches with {@link Batch#unhandledLines}, ended or not, of all callers, the newest first. */
-    public List<Batch> listWithUnhandledLines(int limit) {
-        return list(BATCHES.UNHANDLED_LINES.gt(0), limit);
+    public List<Batch> listWithUnhandledLines(Scope scope, int limit) {
+        return list(scope, BATCHES.UNHANDLED_LINES.gt(0), limit);
     }
 
-    private List<Batch> list(Condition which, int limit) {
+    private List<Batch> list(Scope scope, Condition which, int limit) {
         return transactions.read(tx -> tx.selectFrom(BATCHES)
-                .where(which, UPLOAD_IS_COMPLETE, VisibleCallers.condition(BATCHES.CALLER))
+                .where(which, UPLOAD_IS_COMPLETE, scope.includes(BATCHES.CALLER))
                 .orderBy(BATCHES.ID.desc())
                 .limit(limit)
                 .fetch(Batch::of));
@@ -298,12 +301,12 @@ public record Batches(Transactions transactions, Cancellations cancellations, Op
      *
      * @param seenLines the {@link Batch#unhandledLines} that the operator was shown. If that number has changed since, nothing is marked
      */
-    public CommandResult markHandled(long id, String operator, int seenLines, String reason) {
+    public CommandResult markHandled(Scope scope, long id, String operator, int seenLines, String reason) {
         UnpaidLines.Count count = transactions
                 .read(tx -> tx.fetchOptional(BATCHES, BATCHES.ID.eq(id), BATCHES.UNHANDLED_LINES.gt(0)))
                 .map(row -> new UnpaidLines(transactions, row).count())
                 .orElse(null);
-        return runCommand(id, Actor.operator(operator), (tx, row) -> {
+        return runCommand(id, Actor.operator(scope, operator), (tx, row) -> {
             if (count == null || row.getUnhandledLines() == 0) {
                 return null;
             }
@@ -345,9 +348,7 @@ public record Batches(Transactions transactions, Cancellations cancellations, Op
         }
         return transactions.write(tx -> {
             BatchesRecord row = BatchRows.lock(tx, id);
-            if (row == null
-                    || !VisibleCallers.isVisible(row.getCaller())
-                    || (actor.operator() == null && !new Caller(row.getCaller()).equals(actor.caller()))) {
+            if (row == null || !actor.scope().includes(row.getCaller())) {
                 return reject(RejectionReason.NOT_FOUND, "there is no batch " + id);
             }
             CommandResult result = command.apply(tx, row);

@@ -12,9 +12,9 @@ import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.batch.FoundLine.Position;
 import dev.refundfence.engine.batch.FoundLine.Status;
 import dev.refundfence.engine.db.CaseInsensitiveLookup;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.db.Tx;
-import dev.refundfence.engine.db.VisibleCallers;
 import dev.refundfence.engine.refund.Refund;
 import dev.refundfence.engine.schema.tables.records.BatchesRecord;
 import dev.refundfence.engine.types.BatchState;
@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds a customer's line, during or after its batch. Each statement reads a bounded part of an index, and takes no locks. Only the batches
- * of the {@link VisibleCallers} are found.
+ * within the {@link Scope} are found.
  */
 public record LineSearch(Transactions transactions) {
 
@@ -78,7 +78,7 @@ public record LineSearch(Transactions transactions) {
      * @param text not empty. It may be personal data
      * @param otherIds further ids that the text may mean, such as {@code order-1001} for {@code 1001}
      */
-    public Matches search(String text, Set<String> otherIds) {
+    public Matches search(Scope scope, String text, Set<String> otherIds) {
         List<String> orderNumbers = Stream.concat(Stream.of(text), otherIds.stream())
                 .map(id -> id.replaceFirst("^#", ""))
                 .flatMap(number -> Stream.of(number, "#" + number))
@@ -98,12 +98,12 @@ public record LineSearch(Transactions transactions) {
                     .orderBy(BATCH_LINES.CUSTOMER)
                     .limit(MAX_INDEX_ENTRIES)
                     .fetch(Records.mapping(Position::new)));
-            return readMatches(tx, ranges, VisibleCallers.condition(BATCHES.CALLER));
+            return readMatches(tx, ranges, scope.includes(BATCHES.CALLER));
         });
     }
 
     /** The lines of a registered payment. That includes lines that were checked while only the provider's id of it was known. */
-    public Matches ofPayment(Caller caller, String paymentId) {
+    public Matches ofPayment(Scope scope, Caller caller, String paymentId) {
         return transactions.read(tx -> {
             List<String> providerIds = tx.select(PAYMENTS.PROVIDER_PAYMENT_ID)
                     .from(PAYMENTS)
@@ -113,21 +113,20 @@ public record LineSearch(Transactions transactions) {
                     readRange(tx, "ix_batch_verdicts_payment", BATCH_VERDICTS.PAYMENT_ID, List.of(paymentId)),
                     readRange(
                             tx, "ix_batch_verdicts_provider_payment", BATCH_VERDICTS.PROVIDER_PAYMENT_ID, providerIds));
-            return readMatches(
-                    tx, ranges, BATCHES.CALLER.eq(caller.value()).and(VisibleCallers.condition(BATCHES.CALLER)));
+            return readMatches(tx, ranges, BATCHES.CALLER.eq(caller.value()).and(scope.includes(BATCHES.CALLER)));
         });
     }
 
     /** One line, also of a batch that has not been started. Empty if there is no such line, or it has not been checked yet. */
-    public Optional<FoundLine> find(Position position) {
+    public Optional<FoundLine> find(Scope scope, Position position) {
         return transactions.read(tx -> tx.fetchOptional(
-                        BATCHES, BATCHES.ID.eq(position.batchId()), VisibleCallers.condition(BATCHES.CALLER))
+                        BATCHES, BATCHES.ID.eq(position.batchId()), scope.includes(BATCHES.CALLER))
                 .flatMap(batch -> readLines(tx, List.of(position), Map.of(batch.getId(), batch)).stream()
                         .findAny()));
     }
 
     /** Has an entry for each of these refunds that a batch has requested. Takes one statement. */
-    public Map<RefundKey, Origin> origins(Collection<RefundKey> refunds) {
+    public Map<RefundKey, Origin> origins(Scope scope, Collection<RefundKey> refunds) {
         Set<String> callers = refunds.stream().map(key -> key.caller().value()).collect(Collectors.toSet());
         List<String> keys =
                 refunds.stream().map(key -> key.operationKey().value()).toList();
@@ -148,7 +147,7 @@ public record LineSearch(Transactions transactions) {
                         .on(isSameLine())
                         .where(REFUND_JOBS.CALLER.in(callers), REFUND_JOBS.OPERATION_KEY.in(keys))
                         .and(BATCH_VERDICTS.VERDICT.ne(LineVerdict.DUPLICATE))
-                        .and(VisibleCallers.condition(REFUND_JOBS.CALLER))
+                        .and(scope.includes(REFUND_JOBS.CALLER))
                         .fetch())
                 .stream()
                 .collect(Collectors.toMap(

@@ -8,9 +8,9 @@ import dev.refundfence.core.Caller;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.db.RecoveryModeException;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.db.Tx;
-import dev.refundfence.engine.db.VisibleCallers;
 import dev.refundfence.engine.intake.Cancellations;
 import dev.refundfence.engine.intake.Canceller;
 import dev.refundfence.engine.refund.Jobs;
@@ -51,11 +51,11 @@ public final class Withdrawals {
      * @param operator whose role is already checked
      * @param reason for the audit log; at most 1,000 characters
      */
-    public CancellationResult withdrawLine(long batchId, int line, String operator, String reason) {
+    public CancellationResult withdrawLine(Scope scope, long batchId, int line, String operator, String reason) {
         String caller = transactions
                 .read(tx -> tx.fetchOptional(BATCHES, BATCHES.ID.eq(batchId)))
                 .map(BatchesRecord::getCaller)
-                .filter(VisibleCallers::isVisible)
+                .filter(scope::includes)
                 .orElse(null);
         CheckedLine found = transactions.read(tx -> CheckedLine.readPage(tx, batchId, null, line - 1, 1)).stream()
                 .filter(next -> next.checked().getLine() == line)

@@ -6,6 +6,7 @@ import dev.refundfence.engine.db.OperatorActions.Action;
 import dev.refundfence.engine.db.OperatorActions.Kind;
 import dev.refundfence.engine.db.RecoveryMode;
 import dev.refundfence.engine.db.RecoveryModeException;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.db.Tx;
 import dev.refundfence.engine.refund.CancelRule;
@@ -80,11 +81,11 @@ public final class Cancellations {
      *
      * @return false, with nothing changed, if the request is not listed, for example because a retry has just been accepted
      */
-    public boolean dismissRejected(RefundKey key, String operator, String reason) {
+    public boolean dismissRejected(Scope scope, RefundKey key, String operator, String reason) {
         return transactions.run(tx -> {
             RecoveryMode.requireOff(tx);
             RejectedRequests.RejectedRequest request =
-                    RejectedRequests.find(tx, key.caller(), new UnpaidItem.OfKey(key.operationKey()));
+                    RejectedRequests.find(scope, tx, key.caller(), new UnpaidItem.OfKey(key.operationKey()));
             return request != null && RejectedRequests.tryToDismiss(tx, request, operator, reason)
                     ? TransactionResult.commit(true)
                     : TransactionResult.rollBack(false);

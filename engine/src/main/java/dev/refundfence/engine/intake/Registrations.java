@@ -6,7 +6,7 @@ import dev.refundfence.engine.books.Payment;
 import dev.refundfence.engine.books.Payments;
 import dev.refundfence.engine.books.Payments.StoredPayment;
 import dev.refundfence.engine.db.OperatorActions;
-import dev.refundfence.engine.db.VisibleCallers;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.worker.PaymentReader;
 import dev.refundfence.engine.worker.Providers;
 import dev.refundfence.provider.PaymentRead;
@@ -146,15 +146,16 @@ public final class Registrations {
      *
      * <p>This always fetches the payment, and stores its refunds, disputes and further captures. Nothing is stored unless the provider
      * responds, and every successful fetch is written to the audit log. A registered payment keeps its caller and its ID. It is rejected if
-     * the operator may not see that caller ({@link VisibleCallers}).
+     * the operator may not see that caller ({@link Scope}).
      *
      * @param request must have no amount and no earlier refunds
      */
-    public RegistrationResult lookUpAndRegister(ValidPaymentRequest request, String operator) {
+    public RegistrationResult lookUpAndRegister(Scope scope, ValidPaymentRequest request, String operator) {
         return RegistrationResult.catchingRejection(() -> {
             ValidPaymentRequest.ProviderRef ref = request.providerRef();
             Payment shown = resolver.resolvePayment(request, reads.findIfNeeded(request));
-            Payment known = findPaymentVisibleToOperator(shown.providerRef()).orElse(null);
+            Payment known =
+                    findPaymentVisibleToOperator(scope, shown.providerRef()).orElse(null);
             String newId = PaymentResolver.hasCallerChosenId(request)
                     ? request.paymentId()
                     : shown.providerRef().providerPaymentId();
@@ -179,10 +180,10 @@ public final class Registrations {
         });
     }
 
-    private Optional<Payment> findPaymentVisibleToOperator(Payment.ProviderRef ref) {
+    private Optional<Payment> findPaymentVisibleToOperator(Scope scope, Payment.ProviderRef ref) {
         return payments.find(ref)
                 .map(StoredPayment::payment)
-                .filter(payment -> VisibleCallers.isVisible(payment.caller().value()));
+                .filter(payment -> scope.includes(payment.caller().value()));
     }
 
     private RegistrationResult withCurrentBalance(RegistrationResult result, Payment payment) {

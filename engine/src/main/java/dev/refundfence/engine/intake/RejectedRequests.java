@@ -20,9 +20,9 @@ import dev.refundfence.engine.db.Inserts;
 import dev.refundfence.engine.db.OperatorActions;
 import dev.refundfence.engine.db.OperatorActions.Action;
 import dev.refundfence.engine.db.OperatorActions.ActionTarget;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.db.Tx;
-import dev.refundfence.engine.db.VisibleCallers;
 import dev.refundfence.engine.refund.Jobs;
 import dev.refundfence.engine.refund.Refund;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
@@ -59,7 +59,7 @@ import org.slf4j.LoggerFactory;
  * Records refund requests that were rejected without storing a refund, because the customers may still be owed the money.
  *
  * <p>A request stays listed until a refund or a tombstone takes its key ({@link OperationKeys}). The queries check for that, so accepting a
- * refund never touches this table. The lists also have the {@link ConflictingRequests}, and include only the {@link VisibleCallers}.
+ * refund never touches this table. The lists also have the {@link ConflictingRequests}.
  *
  * <p>Two limits protect the table from a flood of requests, and the oldest requests are the ones kept. For example, a loop that retries one
  * payment under new keys fills only 25 rows. Likewise, 10,000 requests for unknown payments do not crowd out a request with the wrong
@@ -340,7 +340,7 @@ public final class RejectedRequests {
     }
 
     /** The groups that have a listed request, ordered by caller and code. */
-    public List<Group> groups() {
+    public List<Group> groups(Scope scope) {
         Field<String> caller = DSL.field(DSL.name("caller"), String.class);
         Field<String> code = DSL.field(DSL.name("code"), String.class);
         Field<Integer> requests = DSL.field(DSL.name("requests"), Integer.class);
@@ -356,7 +356,7 @@ public final class RejectedRequests {
                         DSL.min(REJECTED_REQUESTS.OPERATION_KEY).as(anyKey),
                         DSL.min(REJECTED_REQUESTS.FIRST_REJECTED_AT).as(since))
                 .from(LISTED)
-                .where(VisibleCallers.condition(REJECTED_REQUESTS.CALLER))
+                .where(scope.includes(REJECTED_REQUESTS.CALLER))
                 .groupBy(REJECTED_REQUESTS.CALLER, REJECTED_REQUESTS.CODE, REJECTED_REQUESTS.PAYMENT_ID)
                 .asTable("by_payment");
         return transactions.read(tx -> tx.select(
@@ -374,12 +374,12 @@ public final class RejectedRequests {
     }
 
     /** A page of requests, the oldest first. An empty filter matches everything. */
-    public List<RejectedRequest> list(String caller, String code, String operationKey, int offset) {
+    public List<RejectedRequest> list(Scope scope, String caller, String code, String operationKey, int offset) {
         Condition filter = DSL.and(
                 equalsUnlessEmpty(REJECTED_REQUESTS.CALLER, caller),
                 equalsUnlessEmpty(REJECTED_REQUESTS.CODE, code),
                 equalsUnlessEmpty(REJECTED_REQUESTS.OPERATION_KEY, operationKey));
-        return transactions.read(tx -> fetch(tx, filter, offset));
+        return transactions.read(tx -> fetch(scope, tx, filter, offset));
     }
 
     private static Condition equalsUnlessEmpty(Field<String> column, String value) {
@@ -387,19 +387,19 @@ public final class RejectedRequests {
     }
 
     /** Returns the requests that refer to a payment by any of its IDs. */
-    public List<RejectedRequest> ofPayment(String caller, Collection<String> paymentIds) {
+    public List<RejectedRequest> ofPayment(Scope scope, String caller, Collection<String> paymentIds) {
         Condition filter = REJECTED_REQUESTS.CALLER.eq(caller).and(REJECTED_REQUESTS.PAYMENT_ID.in(paymentIds));
-        return transactions.read(tx -> fetch(tx, filter, 0));
+        return transactions.read(tx -> fetch(scope, tx, filter, 0));
     }
 
     /**
      * Returns the requests whose key or payment ID equals this text, ignoring case. A number also matches the end of an ID, so #1001 finds
      * order-1001.
      */
-    public List<RejectedRequest> search(String text) {
+    public List<RejectedRequest> search(Scope scope, String text) {
         Condition filter =
                 matches(REJECTED_REQUESTS.OPERATION_KEY, text).or(matches(REJECTED_REQUESTS.PAYMENT_ID, text));
-        return transactions.read(tx -> fetch(tx, filter, 0));
+        return transactions.read(tx -> fetch(scope, tx, filter, 0));
     }
 
     private static Condition matches(Field<String> id, String text) {
@@ -408,25 +408,25 @@ public final class RejectedRequests {
     }
 
     /** The listed request; null if there is none. */
-    public @Nullable RejectedRequest find(Caller caller, UnpaidItem item) {
+    public @Nullable RejectedRequest find(Scope scope, Caller caller, UnpaidItem item) {
         return transactions
-                .read(tx -> Optional.ofNullable(find(tx, caller, item)))
+                .read(tx -> Optional.ofNullable(find(scope, tx, caller, item)))
                 .orElse(null);
     }
 
-    static @Nullable RejectedRequest find(Tx tx, Caller caller, UnpaidItem item) {
+    static @Nullable RejectedRequest find(Scope scope, Tx tx, Caller caller, UnpaidItem item) {
         Condition isItem = DSL.and(
                 REJECTED_REQUESTS.CALLER.eq(caller.value()),
                 REJECTED_REQUESTS.OPERATION_KEY.eq(item.key().value()),
                 REQUEST_HASH.eq(item instanceof UnpaidItem.Conflict conflict ? conflict.requestHash() : ""));
-        return fetch(tx, isItem, 0).stream().findAny().orElse(null);
+        return fetch(scope, tx, isItem, 0).stream().findAny().orElse(null);
     }
 
-    private static List<RejectedRequest> fetch(Tx tx, Condition filter, int offset) {
+    private static List<RejectedRequest> fetch(Scope scope, Tx tx, Condition filter, int offset) {
         Result<Record> rows = tx.select(REJECTED_REQUESTS.fields())
                 .select(REQUEST_HASH)
                 .from(LISTED)
-                .where(VisibleCallers.condition(REJECTED_REQUESTS.CALLER), filter)
+                .where(scope.includes(REJECTED_REQUESTS.CALLER), filter)
                 .orderBy(
                         REJECTED_REQUESTS.FIRST_REJECTED_AT,
                         REJECTED_REQUESTS.CALLER,
@@ -475,9 +475,10 @@ public final class RejectedRequests {
      *
      * @return false, with nothing changed, if the conflict is not listed
      */
-    public boolean dismissConflict(Caller caller, UnpaidItem.Conflict conflict, String operator, String reason) {
+    public boolean dismissConflict(
+            Scope scope, Caller caller, UnpaidItem.Conflict conflict, String operator, String reason) {
         return transactions.write(tx -> {
-            RejectedRequest request = find(tx, caller, conflict);
+            RejectedRequest request = find(scope, tx, caller, conflict);
             return request != null && tryToDismiss(tx, request, operator, reason);
         });
     }

@@ -11,6 +11,7 @@ import dev.refundfence.engine.books.LockedPayment;
 import dev.refundfence.engine.db.OperatorActions;
 import dev.refundfence.engine.db.OperatorActions.Action;
 import dev.refundfence.engine.db.OperatorActions.Kind;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.db.Tx;
 import dev.refundfence.engine.intake.RejectedRequests.RejectedRequest;
 import dev.refundfence.engine.refund.Jobs;
@@ -141,7 +142,7 @@ public final class UnpaidItems {
             OperatorActions.record(tx, new Action(operator, Kind.HANDLE_RETURN, unpaid.actionTarget(), null, reason));
             return true;
         }
-        RejectedRequest request = RejectedRequests.find(tx, key.caller(), item);
+        RejectedRequest request = RejectedRequests.find(Scope.ALL, tx, key.caller(), item);
         return request != null
                 && refund.paymentId().equals(request.registeredPaymentId())
                 && RejectedRequests.tryToDismiss(tx, request, operator, reason);

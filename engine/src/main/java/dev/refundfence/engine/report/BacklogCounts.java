@@ -8,6 +8,7 @@ import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.db.DatabaseClock;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.db.Tx;
 import dev.refundfence.engine.dispatch.LowBalances;
@@ -241,7 +242,7 @@ public record BacklogCounts(Transactions transactions) {
     }
 
     private static Map<String, Long> countReviewsByReason(Tx tx) {
-        Table<?> open = Reviews.oldestOpenReviews(tx, Set.of(), null, null);
+        Table<?> open = Reviews.oldestOpenReviews(Scope.ALL, tx, Set.of(), null, null);
         Field<String> reason = Objects.requireNonNull(open.field("reason", String.class));
         Field<Long> count = DSL.count().coerce(Long.class);
         return tx.select(reason, count).from(open).groupBy(reason).fetchMap(reason, count);

@@ -3,8 +3,8 @@ package dev.refundfence.engine.report;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.core.LowerCaseEnum;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.db.Transactions;
-import dev.refundfence.engine.db.VisibleCallers;
 import dev.refundfence.engine.refund.WaitingRefunds;
 import dev.refundfence.engine.types.TransitionCause;
 import dev.refundfence.refund.RefundState;
@@ -45,13 +45,12 @@ public record DailyRefundTotals(Transactions transactions) {
     public record Sum(int hour, Outcome outcome, String currency, int count, BigInteger minor) {}
 
     /** Only the visible callers' refunds. {@code from} is inclusive, and {@code until} exclusive. */
-    public List<Sum> sums(Instant from, Instant until) {
-        Table<?> index = REFUND_JOBS.forceIndex(
-                VisibleCallers.current() == null ? "ix_refund_jobs_created" : "ix_refund_jobs_caller");
+    public List<Sum> sums(Scope scope, Instant from, Instant until) {
+        Table<?> index = REFUND_JOBS.forceIndex(scope.isLimited() ? "ix_refund_jobs_caller" : "ix_refund_jobs_created");
         Select<Record1<Long>> newest = DSL.select(REFUND_JOBS.ID)
                 .from(index)
                 .where(REFUND_JOBS.CREATED_AT.ge(from), REFUND_JOBS.CREATED_AT.lt(until))
-                .and(VisibleCallers.condition(REFUND_JOBS.CALLER))
+                .and(scope.includes(REFUND_JOBS.CALLER))
                 .orderBy(REFUND_JOBS.CREATED_AT.desc())
                 .limit(MAX_COUNTED);
         Field<Integer> hour = DSL.field(

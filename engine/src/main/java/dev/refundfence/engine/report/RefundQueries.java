@@ -17,9 +17,9 @@ import dev.refundfence.engine.books.PaymentTables;
 import dev.refundfence.engine.books.Payments.StoredPayment;
 import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.db.ReportedFailureCode;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.db.Tx;
-import dev.refundfence.engine.db.VisibleCallers;
 import dev.refundfence.engine.refund.Jobs;
 import dev.refundfence.engine.refund.ObservationLog;
 import dev.refundfence.engine.refund.Refund;
@@ -99,18 +99,18 @@ public record RefundQueries(Transactions transactions) {
     }
 
     /** Null if this caller has no refund with that key. */
-    public @Nullable RefundWithExtras find(RefundKey key) {
+    public @Nullable RefundWithExtras find(Scope scope, RefundKey key) {
         return transactions.read(tx -> selectRefund(tx)
                 .from(REFUND_JOBS)
-                .where(Jobs.hasKey(key), VisibleCallers.condition(REFUND_JOBS.CALLER))
+                .where(Jobs.hasKey(key), scope.includes(REFUND_JOBS.CALLER))
                 .fetchOne(RefundQueries::toRefundWithExtras));
     }
 
     /** As {@link #find}, with one statement. Leaves out the keys that name no refund. */
-    public Map<RefundKey, RefundWithExtras> findAll(Collection<RefundKey> keys) {
+    public Map<RefundKey, RefundWithExtras> findAll(Scope scope, Collection<RefundKey> keys) {
         return transactions.read(tx -> selectRefund(tx)
                 .from(REFUND_JOBS)
-                .where(Jobs.hasAnyKey(keys), VisibleCallers.condition(REFUND_JOBS.CALLER))
+                .where(Jobs.hasAnyKey(keys), scope.includes(REFUND_JOBS.CALLER))
                 .fetchMap(RefundQueries::toKey, RefundQueries::toRefundWithExtras));
     }
 
@@ -119,8 +119,8 @@ public record RefundQueries(Transactions transactions) {
             RefundWithExtras request, @Nullable String requestedBy, StoredPayment payment) {}
 
     /** Those of the refunds that wait for an approval, by two statements. */
-    public Map<RefundKey, HeldForApproval> findHeldForApproval(Collection<RefundKey> keys) {
-        Condition chosen = Jobs.hasAnyKey(keys).and(VisibleCallers.condition(REFUND_JOBS.CALLER));
+    public Map<RefundKey, HeldForApproval> findHeldForApproval(Scope scope, Collection<RefundKey> keys) {
+        Condition chosen = Jobs.hasAnyKey(keys).and(scope.includes(REFUND_JOBS.CALLER));
         return transactions.read(tx -> {
             List<Record> held = selectRefund(tx).from(REFUND_JOBS).where(chosen).fetch().stream()
                     .filter(row -> new WaitsFor.Held(HoldReason.APPROVAL).equals(row.get(REFUND_JOBS.WAITS_FOR)))

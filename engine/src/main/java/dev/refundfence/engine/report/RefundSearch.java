@@ -9,9 +9,9 @@ import static dev.refundfence.engine.schema.Tables.REFUND_TRANSITIONS;
 import dev.refundfence.engine.books.PaymentTables;
 import dev.refundfence.engine.books.Payments.StoredPayment;
 import dev.refundfence.engine.db.PageCursor;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.db.Tx;
-import dev.refundfence.engine.db.VisibleCallers;
 import dev.refundfence.engine.report.RefundQueries.RefundWithExtras;
 import dev.refundfence.engine.report.SearchCandidates.Window;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
@@ -76,8 +76,9 @@ public record RefundSearch(Transactions transactions, List<String> metadataField
     }
 
     /** At most {@code limit} matches. {@code after} is null for the first page. */
-    public Page page(RefundFilter filter, @Nullable PageCursor after, int limit) {
-        return transactions.read(tx -> SearchPlan.of(tx, filter, metadataFields).page(tx, after, limit));
+    public Page page(Scope scope, RefundFilter filter, @Nullable PageCursor after, int limit) {
+        return transactions.read(
+                tx -> SearchPlan.of(scope, tx, filter, metadataFields).page(tx, after, limit));
     }
 
     /**
@@ -85,8 +86,8 @@ public record RefundSearch(Transactions transactions, List<String> metadataField
      *
      * @param onlyIfQuick whether to return null if more refunds must be searched than one statement examines
      */
-    public @Nullable List<Sum> sums(RefundFilter filter, boolean onlyIfQuick) {
-        SearchPlan plan = transactions.read(tx -> SearchPlan.of(tx, filter, metadataFields));
+    public @Nullable List<Sum> sums(Scope scope, RefundFilter filter, boolean onlyIfQuick) {
+        SearchPlan plan = transactions.read(tx -> SearchPlan.of(scope, tx, filter, metadataFields));
         Map<String, Sum> sums = new TreeMap<>();
         PageCursor next = null;
         do {
@@ -104,8 +105,8 @@ public record RefundSearch(Transactions transactions, List<String> metadataField
     }
 
     /** Passes each match to {@code reader}, newest first. No connection is held while it runs, and refunds may change meanwhile. */
-    public void forEach(RefundFilter filter, Consumer<RefundWithExtras> reader) {
-        SearchPlan plan = transactions.read(tx -> SearchPlan.of(tx, filter, metadataFields));
+    public void forEach(Scope scope, RefundFilter filter, Consumer<RefundWithExtras> reader) {
+        SearchPlan plan = transactions.read(tx -> SearchPlan.of(scope, tx, filter, metadataFields));
         PageCursor next = null;
         do {
             PageCursor after = next;
@@ -116,9 +117,9 @@ public record RefundSearch(Transactions transactions, List<String> metadataField
     }
 
     /** The payments that {@link RefundFilter#text} finds: by an id in any case, or by the number at its end. */
-    public List<StoredPayment> paymentsMatchingText(String text) {
+    public List<StoredPayment> paymentsMatchingText(Scope scope, String text) {
         return transactions.read(
-                tx -> visiblePayments(SearchText.paymentsMatching(tx, text, SearchText.possibleIds(tx, text))));
+                tx -> visiblePayments(scope, SearchText.paymentsMatching(tx, text, SearchText.possibleIds(tx, text))));
     }
 
     /** A payment that was found by its amount. */
@@ -129,7 +130,7 @@ public record RefundSearch(Transactions transactions, List<String> metadataField
      * caller, provider, currency and period apply. Empty if the text is not an amount, or the filter asks for something that only refunds
      * have, such as a state.
      */
-    public List<FoundPayment> paymentsOfAmount(RefundFilter filter, int limit) {
+    public List<FoundPayment> paymentsOfAmount(Scope scope, RefundFilter filter, int limit) {
         String text = filter.text();
         if (text == null
                 || !filter.states().isEmpty()
@@ -138,7 +139,7 @@ public record RefundSearch(Transactions transactions, List<String> metadataField
             return List.of();
         }
         return transactions.read(tx -> SearchedAmount.readingsOf(text).stream()
-                .flatMap(amount -> newestPayments(tx, amount, filter, limit))
+                .flatMap(amount -> newestPayments(scope, tx, amount, filter, limit))
                 .map(row -> new FoundPayment(StoredPayment.of(row), row.getCreatedAt()))
                 .filter(found -> !found.stored().payment().isMovedAway())
                 .sorted(Comparator.comparing(FoundPayment::registeredAt).reversed())
@@ -148,7 +149,8 @@ public record RefundSearch(Transactions transactions, List<String> metadataField
 
     // Reads each currency and caller by itself, in the order of the index. A single statement would read all payments
     // of a common price to find the few of a small shop or in a rare currency.
-    private static Stream<PaymentsRecord> newestPayments(Tx tx, SearchedAmount amount, RefundFilter filter, int limit) {
+    private static Stream<PaymentsRecord> newestPayments(
+            Scope scope, Tx tx, SearchedAmount amount, RefundFilter filter, int limit) {
         Table<PaymentsRecord> byAmount = PAYMENTS.forceIndex("ix_payments_amount");
         Condition ofAmount = PAYMENTS.CAPTURED_MINOR.eq(amount.minor());
         return tx
@@ -158,8 +160,7 @@ public record RefundSearch(Transactions transactions, List<String> metadataField
                 .groupBy(PAYMENTS.CAPTURED_MINOR, PAYMENTS.CURRENCY, PAYMENTS.CALLER)
                 .fetch()
                 .stream()
-                .filter(group ->
-                        amount.currencies().contains(group.value1()) && VisibleCallers.isVisible(group.value2()))
+                .filter(group -> amount.currencies().contains(group.value1()) && scope.includes(group.value2()))
                 .flatMap(group -> tx
                         .select(PAYMENTS.fields())
                         .from(byAmount)
@@ -182,18 +183,18 @@ public record RefundSearch(Transactions transactions, List<String> metadataField
         return transactions.read(tx -> SearchText.possibleIds(tx, text));
     }
 
-    private static List<StoredPayment> visiblePayments(List<PaymentsRecord> found) {
+    private static List<StoredPayment> visiblePayments(Scope scope, List<PaymentsRecord> found) {
         return found.stream()
-                .filter(payment -> VisibleCallers.isVisible(payment.getCaller()))
+                .filter(payment -> scope.includes(payment.getCaller()))
                 .map(StoredPayment::of)
                 .filter(stored -> !stored.payment().isMovedAway())
                 .toList();
     }
 
     /** The callers that have registered a payment. */
-    public List<String> callers() {
+    public List<String> callers(Scope scope) {
         return transactions.read(SearchText::callers).stream()
-                .filter(VisibleCallers::isVisible)
+                .filter(scope::includes)
                 .toList();
     }
 
@@ -202,7 +203,7 @@ public record RefundSearch(Transactions transactions, List<String> metadataField
      * candidates affects only the speed.
      */
     private record SearchPlan(SearchCandidates candidates, Condition wanted) {
-        static SearchPlan of(Tx tx, RefundFilter filter, List<String> metadataFields) {
+        static SearchPlan of(Scope scope, Tx tx, RefundFilter filter, List<String> metadataFields) {
             SearchText text = filter.text() == null ? null : SearchText.of(tx, filter.text(), metadataFields);
             Set<RefundState> states = filter.states();
             String bankReference = filter.ids().bankReference();
@@ -211,7 +212,7 @@ public record RefundSearch(Transactions transactions, List<String> metadataField
                     states.isEmpty() ? DSL.noCondition() : REFUND_JOBS.STATE.in(states),
                     equalIfGiven(REFUND_JOBS.PROVIDER, filter.provider()),
                     equalIfGiven(REFUND_JOBS.CALLER, filter.caller()),
-                    VisibleCallers.condition(REFUND_JOBS.CALLER),
+                    scope.includes(REFUND_JOBS.CALLER),
                     equalIfGiven(REFUND_JOBS.CURRENCY, filter.currency()),
                     equalIfGiven(REFUND_JOBS.PAYMENT_ID, storedPaymentId(tx, filter)),
                     equalIfGiven(REFUND_JOBS.PROVIDER_REFUND_ID, filter.ids().providerRefundId()),

@@ -9,8 +9,8 @@ import dev.refundfence.engine.db.OperatorActions;
 import dev.refundfence.engine.db.OperatorActions.Action;
 import dev.refundfence.engine.db.OperatorActions.Kind;
 import dev.refundfence.engine.db.PageCursor;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.db.Transactions;
-import dev.refundfence.engine.db.VisibleCallers;
 import dev.refundfence.engine.intake.UnpaidItems;
 import dev.refundfence.engine.refund.Jobs;
 import dev.refundfence.engine.refund.Refund;
@@ -82,29 +82,30 @@ public record WorkList(Transactions transactions) {
     }
 
     /** A page of the list. {@code cause}: null for all. */
-    public List<OpenReview> page(@Nullable String cause, SortOrder order, int offset, int limit) {
+    public List<OpenReview> page(Scope scope, @Nullable String cause, SortOrder order, int offset, int limit) {
         List<OrderField<?>> fields = switch (order) {
             case AGE -> List.of(SINCE, ID);
             case MONEY -> List.of(CURRENCY, AMOUNT.desc(), SINCE, ID);
             case CAUSE -> List.of(CAUSE, SINCE, ID);
         };
-        return transactions.read(tx -> tx.selectFrom(Reviews.oldestOpenReviews(tx, LISTED_WAIT_REASONS, null, null))
-                .where(equalIfGiven(CAUSE, cause))
-                .orderBy(fields)
-                .limit(limit)
-                .offset(offset)
-                .fetchInto(OpenReview.class));
+        return transactions.read(
+                tx -> tx.selectFrom(Reviews.oldestOpenReviews(scope, tx, LISTED_WAIT_REASONS, null, null))
+                        .where(equalIfGiven(CAUSE, cause))
+                        .orderBy(fields)
+                        .limit(limit)
+                        .offset(offset)
+                        .fetchInto(OpenReview.class));
     }
 
     /** The longest waiting of a batch's refunds that are in manual review for this reason, and about which no decision awaits approval. */
-    public List<OpenReview> reviewsOfBatch(long batchId, String reason, int limit) {
+    public List<OpenReview> reviewsOfBatch(Scope scope, long batchId, String reason, int limit) {
         Select<Record1<Long>> refunds = DSL.select(REFUND_JOBS.ID)
                 .from(REFUND_JOBS.forceIndex("ix_refund_jobs_batch"))
                 .where(REFUND_JOBS.BATCH_ID.eq(batchId), REFUND_JOBS.CLOSED_AT.isNull())
                 .and(REFUND_JOBS.BATCH_STATUS.eq(WaitsFor.Review.PREFIX + reason))
                 .orderBy(REFUND_JOBS.ID)
                 .limit(WaitingRefunds.MAX_PER_GROUP);
-        return transactions.read(tx -> tx.selectFrom(Reviews.manualReviewsAmong(refunds))
+        return transactions.read(tx -> tx.selectFrom(Reviews.manualReviewsAmong(scope, refunds))
                 .where(CAUSE.eq(reason))
                 .orderBy(SINCE, ID)
                 .limit(limit)
@@ -116,9 +117,9 @@ public record WorkList(Transactions transactions) {
      * entries, because it reads from {@code after} on. A null filter selects all.
      */
     public List<OpenReview> awaitingDecision(
-            @Nullable String reason, @Nullable String provider, @Nullable PageCursor after, int limit) {
-        return transactions.read(tx -> tx.selectFrom(
-                        Reviews.oldestOpenReviews(tx, Set.of(new WaitsFor.Held(HoldReason.APPROVAL)), provider, after))
+            Scope scope, @Nullable String reason, @Nullable String provider, @Nullable PageCursor after, int limit) {
+        return transactions.read(tx -> tx.selectFrom(Reviews.oldestOpenReviews(
+                        scope, tx, Set.of(new WaitsFor.Held(HoldReason.APPROVAL)), provider, after))
                 .where(equalIfGiven(REASON, reason), equalIfGiven(PROVIDER, provider))
                 .and(PageCursor.newerThan(after, SINCE, ID))
                 .orderBy(SINCE, ID)
@@ -127,10 +128,10 @@ public record WorkList(Transactions transactions) {
     }
 
     /** Null if the refund does not wait for an operator. */
-    public @Nullable OpenReview find(RefundKey key) {
+    public @Nullable OpenReview find(Scope scope, RefundKey key) {
         return transactions
                 .read(tx -> Optional.ofNullable(Jobs.find(tx, key))
-                        .map(refund -> Reviews.openReviewsOf(refund, LISTED_WAIT_REASONS))
+                        .map(refund -> Reviews.openReviewsOf(scope, refund, LISTED_WAIT_REASONS))
                         .flatMap(entries -> tx.selectFrom(entries).limit(1).fetchOptionalInto(OpenReview.class)))
                 .orElse(null);
     }
@@ -159,21 +160,21 @@ public record WorkList(Transactions transactions) {
                 .collect(Collectors.toSet()));
     }
 
-    public List<Total> totals() {
+    public List<Total> totals(Scope scope) {
         Field<String> cause = CAUSE.as("cause");
         return transactions.read(tx -> tx.select(cause, CURRENCY, DSL.count(), DSL.sum(AMOUNT))
-                .from(Reviews.oldestOpenReviews(tx, LISTED_WAIT_REASONS, null, null))
+                .from(Reviews.oldestOpenReviews(scope, tx, LISTED_WAIT_REASONS, null, null))
                 .groupBy(cause, CURRENCY)
                 .orderBy(cause, CURRENCY)
                 .fetch(Records.mapping(Total::new)));
     }
 
     /** Takes returned and unpaid refunds off the list, and writes the audit log. Ignores ids of other refunds. Returns how many it took off. */
-    public int markHandled(List<Long> ids, String operator, String reason) {
+    public int markHandled(Scope scope, List<Long> ids, String operator, String reason) {
         return transactions.write(tx -> {
             List<Refund> open = tx.selectFrom(REFUND_JOBS)
                     .where(REFUND_JOBS.ID.in(ids), REFUND_JOBS.WAITS_FOR.in(WaitsFor.followUps()))
-                    .and(VisibleCallers.condition(REFUND_JOBS.CALLER))
+                    .and(scope.includes(REFUND_JOBS.CALLER))
                     .orderBy(REFUND_JOBS.ID)
                     .fetch(Jobs::toRefund);
             int handled = 0;

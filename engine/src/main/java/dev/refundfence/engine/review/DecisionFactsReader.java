@@ -15,8 +15,8 @@ import dev.refundfence.engine.books.PaymentLocks;
 import dev.refundfence.engine.books.PaymentTables;
 import dev.refundfence.engine.books.rules.CompleteBooks;
 import dev.refundfence.engine.books.rules.Outflow;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.db.Tx;
-import dev.refundfence.engine.db.VisibleCallers;
 import dev.refundfence.engine.refund.CancelRule;
 import dev.refundfence.engine.refund.Holds;
 import dev.refundfence.engine.refund.Jobs;
@@ -183,13 +183,13 @@ final class DecisionFactsReader {
     }
 
     /** Loads the records that the details of an operator's decision refer to. */
-    LoadedDetails readDetails(DecisionFacts facts, Details details) {
+    LoadedDetails readDetails(Scope scope, DecisionFacts facts, Details details) {
         return rows.job() == null
                 ? new LoadedDetails(
                         details,
                         null,
                         readSendsOfRefundPaidBy(facts.outflow(details.outflow())),
-                        readMove(details.toCaller()))
+                        readMove(scope, details.toCaller()))
                 : new LoadedDetails(details, readProviderRefund(details.providerRefundId()), null, null);
     }
 
@@ -197,13 +197,13 @@ final class DecisionFactsReader {
      * Loads the facts for moving the payment to another caller. This locks that caller's payment with the same ID, if there is one, so pass
      * a caller only when applying a decision and never for display.
      */
-    private MoveRules.@Nullable Facts readMove(@Nullable Caller to) {
+    private MoveRules.@Nullable Facts readMove(Scope scope, @Nullable Caller to) {
         if (to == null) {
             return null;
         }
         LockedPayment sameId = PaymentLocks.lock(tx, to.value(), payment.getPaymentId());
         return new MoveRules.Facts(
-                VisibleCallers.isVisible(to.value()),
+                scope.includes(to.value()),
                 sameId != null && !PaymentTables.toPayment(sameId.row()).isMovedAway());
     }
 

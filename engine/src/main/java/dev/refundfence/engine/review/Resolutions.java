@@ -13,9 +13,9 @@ import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.OperatorActions.Kind;
 import dev.refundfence.engine.db.RecoveryMode;
 import dev.refundfence.engine.db.RecoveryModeException;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.db.Tx;
-import dev.refundfence.engine.db.VisibleCallers;
 import dev.refundfence.engine.intake.DailyLimits;
 import dev.refundfence.engine.intake.rules.SingleOperatorAllowance;
 import dev.refundfence.engine.refund.Holds;
@@ -111,17 +111,17 @@ public final class Resolutions {
     }
 
     /** The facts and choices to show an operator. Takes no lock. Null if no such refund or payment. */
-    public @Nullable ReviewState reviewState(Subject subject) {
-        return reviewStates(List.of(subject)).get(subject);
+    public @Nullable ReviewState reviewState(Scope scope, Subject subject) {
+        return reviewStates(scope, List.of(subject)).get(subject);
     }
 
     /**
      * As {@link #reviewState}, for a page of a list. The number of statements depends on the subjects' callers and providers, and not on
      * the number of subjects. Leaves out those that do not exist.
      */
-    public Map<Subject, ReviewState> reviewStates(Collection<? extends Subject> subjects) {
+    public Map<Subject, ReviewState> reviewStates(Scope scope, Collection<? extends Subject> subjects) {
         Map<Caller, List<Subject>> byCaller = subjects.stream()
-                .filter(subject -> VisibleCallers.isVisible(subject.caller().value()))
+                .filter(subject -> scope.includes(subject.caller().value()))
                 .collect(Collectors.groupingBy(Subject::caller));
         return transactions.read(tx -> {
             List<DecisionFactsReader.Displayed> found = byCaller.entrySet().stream()
@@ -172,13 +172,13 @@ public final class Resolutions {
     }
 
     /** Applies the proposal if one operator may decide it. Otherwise stores it for approval, replacing any waiting proposal. */
-    public ResolutionResult propose(Proposal proposal, DecisionMode mode) {
+    public ResolutionResult propose(Scope scope, Proposal proposal, DecisionMode mode) {
         if (!permissions.hasRole(proposal.proposedBy(), OperatorPermissions.Role.REVIEWER)) {
             return new Rejected(Obstacle.ROLE_MISSING, "making a decision requires the reviewer role");
         }
         ResolutionResult result = runDecision(null, (tx, read) -> {
             Subject subject = proposal.subject();
-            LockedSubject locked = VisibleCallers.isVisible(subject.caller().value()) ? lock(tx, subject, read) : null;
+            LockedSubject locked = scope.includes(subject.caller().value()) ? lock(tx, subject, read) : null;
             if (locked == null) {
                 return rollBackWith(new Rejected(Obstacle.NOT_FOUND, "no such refund or payment"));
             }
@@ -194,7 +194,7 @@ public final class Resolutions {
             if (!facts.version().equals(proposal.seenVersion())) {
                 return rollBackWith(FACTS_CHANGED);
             }
-            LoadedDetails details = locked.reader().readDetails(facts, proposal.details());
+            LoadedDetails details = locked.reader().readDetails(scope, facts, proposal.details());
             DecisionStep rejected = rejectionOrReadFirst(locked, proposal.resolution(), details, mode, false);
             return rejected == null
                     ? TransactionResult.commit(storeOrApply(locked, proposal, details, hash, mode))
@@ -204,7 +204,7 @@ public final class Resolutions {
         return result instanceof AwaitingApproval waiting
                         && mode == DecisionMode.SINGLE
                         && isTransferWithinAloneLimits(proposal)
-                ? confirmTransferAlone(waiting)
+                ? confirmTransferAlone(scope, waiting)
                 : result;
     }
 
@@ -219,8 +219,8 @@ public final class Resolutions {
      * immediately, but can be confirmed only after the payment is fetched from the provider. If the second step is rejected, the proposal
      * waits for an approver.
      */
-    private ResolutionResult confirmTransferAlone(AwaitingApproval waiting) {
-        return withLockedProposal(waiting.id(), (locked, stored) -> {
+    private ResolutionResult confirmTransferAlone(Scope scope, AwaitingApproval waiting) {
+        return withLockedProposal(scope, waiting.id(), (locked, stored) -> {
             if (!stored.isAwaitingApproval()) {
                 return rollBackWith(answerForRepeatedRequest(stored.row()));
             }
@@ -228,7 +228,7 @@ public final class Resolutions {
             if (!facts.isStillApprovable(stored.snapshot())) {
                 return rollBackWith(waiting);
             }
-            LoadedDetails details = locked.reader().readDetails(facts, stored.details());
+            LoadedDetails details = locked.reader().readDetails(scope, facts, stored.details());
             DecisionStep obstacle =
                     rejectionOrReadFirst(locked, stored.resolution(), details, DecisionMode.SINGLE, true);
             if (obstacle != null) {
@@ -292,11 +292,11 @@ public final class Resolutions {
      * Approves and applies another operator's proposal, if its facts are unchanged. {@code effect} is the {@link ReviewState#effect} that
      * the approver saw.
      */
-    public ResolutionResult approve(long id, String effect, String approver, DecisionMode mode) {
+    public ResolutionResult approve(Scope scope, long id, String effect, String approver, DecisionMode mode) {
         if (!permissions.hasRole(approver, OperatorPermissions.Role.APPROVER)) {
             return new Rejected(Obstacle.ROLE_MISSING, "approving requires the approver role");
         }
-        return withLockedProposal(id, (locked, stored) -> {
+        return withLockedProposal(scope, id, (locked, stored) -> {
             ReviewResolutionsRecord row = stored.row();
             DecisionFacts facts = locked.facts();
             Rejected notThisApprover = stored.rejectionOfApprover(stored.author(locked.rows()), approver, permissions);
@@ -323,7 +323,7 @@ public final class Resolutions {
             }
             DecisionStep rejected = stored.resolution() == Resolution.SEND
                     ? SendProposal.approve(Objects.requireNonNull(locked.refund()), stored, approver, limits)
-                    : applyUnlessRejected(locked, stored, approver, mode);
+                    : applyUnlessRejected(scope, locked, stored, approver, mode);
             if (rejected != null) {
                 return rollBackWith(rejected);
             }
@@ -335,9 +335,9 @@ public final class Resolutions {
 
     /** Applies an approved proposal and returns null, or returns what stops it now. */
     private @Nullable DecisionStep applyUnlessRejected(
-            LockedSubject locked, ProposedResolution stored, String approver, DecisionMode mode) {
+            Scope scope, LockedSubject locked, ProposedResolution stored, String approver, DecisionMode mode) {
         DecisionFacts facts = locked.facts();
-        LoadedDetails details = locked.reader().readDetails(facts, stored.details());
+        LoadedDetails details = locked.reader().readDetails(scope, facts, stored.details());
         DecisionStep rejected = rejectionOrReadFirst(locked, stored.resolution(), details, mode, true);
         if (rejected == null) {
             new ResolutionEffects(
@@ -351,11 +351,11 @@ public final class Resolutions {
      * Turns a waiting proposal down, or withdraws it. Rejecting a refund request cancels that refund. A bank transfer that the proposal has
      * recorded keeps lowering the balance until two operators dismiss it, because it may have been made.
      */
-    public ResolutionResult reject(long id, String reason, String operator) {
+    public ResolutionResult reject(Scope scope, long id, String reason, String operator) {
         if (!permissions.mayReject(operator)) {
             return new Rejected(Obstacle.ROLE_MISSING, "rejecting requires the reviewer or approver role");
         }
-        return withLockedProposal(id, (locked, stored) -> {
+        return withLockedProposal(scope, id, (locked, stored) -> {
             ReviewResolutionsRecord row = stored.row();
             if (row.getStatus() == ProposalStatus.APPLIED) {
                 return rollBackWith(new Rejected(
@@ -392,10 +392,12 @@ public final class Resolutions {
     }
 
     private ResolutionResult withLockedProposal(
-            long id, BiFunction<LockedSubject, ProposedResolution, TransactionResult<DecisionStep>> action) {
+            Scope scope,
+            long id,
+            BiFunction<LockedSubject, ProposedResolution, TransactionResult<DecisionStep>> action) {
         return runDecision(null, (tx, read) -> {
             ProposedResolution found = ProposedResolution.find(tx, id);
-            if (found == null || !VisibleCallers.isVisible(found.row().getCaller())) {
+            if (found == null || !scope.includes(found.row().getCaller())) {
                 return rollBackWith(new Rejected(Obstacle.NOT_FOUND, "no proposal has this ID"));
             }
 

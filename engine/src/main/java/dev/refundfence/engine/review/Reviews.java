@@ -12,9 +12,9 @@ import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.PageCursor;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.db.Tx;
-import dev.refundfence.engine.db.VisibleCallers;
 import dev.refundfence.engine.refund.Refund;
 import dev.refundfence.engine.refund.WaitingRefunds;
 import dev.refundfence.engine.review.Orphans.Orphan;
@@ -130,12 +130,12 @@ public final class Reviews {
      * @param after the end of the previous page; null for the first page
      */
     public static Table<?> oldestOpenReviews(
-            Tx tx, Set<WaitsFor> otherWaits, @Nullable String provider, @Nullable PageCursor after) {
+            Scope scope, Tx tx, Set<WaitsFor> otherWaits, @Nullable String provider, @Nullable PageCursor after) {
         Select<Record1<Long>> refunds = WaitingRefunds.longestWaitingIds(
                         tx,
                         group -> group.waitsFor() instanceof WaitsFor.Review || otherWaits.contains(group.waitsFor()),
                         PageCursor.newerThan(after, REFUND_JOBS.WAITING_SINCE, REFUND_JOBS.ID)
-                                .and(VisibleCallers.condition(REFUND_JOBS.CALLER)),
+                                .and(scope.includes(REFUND_JOBS.CALLER)),
                         WaitingRefunds.MAX_PER_GROUP)
                 .union(DSL.select(REFUND_JOBS.ID)
                         .from(WaitingRefunds.joinRefunds(newestWaitingProposals(REVIEW_RESOLUTIONS.JOB_ID)))
@@ -143,7 +143,7 @@ public final class Reviews {
         Condition cases = PageCursor.newerThan(after, CASES.OPENED_AT, DSL.coalesce(CASES.JOB_ID, DSL.inline(0L)))
                 .and(equalIfGiven(PAYMENTS.PROVIDER, provider));
         return openReviewsTable(
-                refunds, otherWaits, "ix_cases_open", cases, newestWaitingProposals(REVIEW_RESOLUTIONS.ID));
+                scope, refunds, otherWaits, "ix_cases_open", cases, newestWaitingProposals(REVIEW_RESOLUTIONS.ID));
     }
 
     private static Select<Record1<Long>> newestWaitingProposals(Field<Long> column) {
@@ -155,8 +155,9 @@ public final class Reviews {
     }
 
     /** As {@link #oldestOpenReviews}, for one refund. Rows for its proposal or its cases precede the row for the refund's own wait. */
-    public static Table<?> openReviewsOf(Refund refund, Set<WaitsFor> otherWaits) {
+    public static Table<?> openReviewsOf(Scope scope, Refund refund, Set<WaitsFor> otherWaits) {
         return openReviewsTable(
+                scope,
                 WaitingRefunds.selectIds(REFUND_JOBS.ID.eq(refund.id())),
                 otherWaits,
                 "uk_cases_once",
@@ -170,8 +171,9 @@ public final class Reviews {
     }
 
     /** As {@link #oldestOpenReviews}, for those of these refunds that are in manual review. */
-    public static Table<?> manualReviewsAmong(Select<Record1<Long>> refunds) {
+    public static Table<?> manualReviewsAmong(Scope scope, Select<Record1<Long>> refunds) {
         return openReviewsTable(
+                scope,
                 refunds,
                 Set.of(),
                 "ix_cases_open",
@@ -180,13 +182,14 @@ public final class Reviews {
     }
 
     private static Table<?> openReviewsTable(
+            Scope scope,
             Select<Record1<Long>> refunds,
             Set<WaitsFor> otherWaits,
             String casesIndex,
             Condition whichCases,
             Select<Record1<Long>> proposalIds) {
         Condition inReview = REFUND_JOBS.STATE.isNotDistinctFrom(RefundState.MANUAL_REVIEW);
-        Condition visible = VisibleCallers.condition(PAYMENTS.CALLER);
+        Condition visible = scope.includes(PAYMENTS.CALLER);
         Table<?> chosen = proposalIds.asTable("chosen");
         Select<Record> all = selectOpenReview(
                         DSL.inline(OpenReview.PROPOSED),
@@ -260,7 +263,7 @@ public final class Reviews {
             String status) {}
 
     /** The proposals with these ids, waiting or not, the oldest first. */
-    public List<ProposalSummary> proposals(List<Long> ids) {
+    public List<ProposalSummary> proposals(Scope scope, List<Long> ids) {
         return transactions.read(
                 tx -> tx.select(REVIEW_RESOLUTIONS.asterisk(), PAYMENTS.PROVIDER, REFUND_JOBS.OPERATION_KEY)
                         .from(REVIEW_RESOLUTIONS)
@@ -268,7 +271,7 @@ public final class Reviews {
                         .on(matchesPaymentKey(REVIEW_RESOLUTIONS.CALLER, REVIEW_RESOLUTIONS.PAYMENT_ID))
                         .leftJoin(REFUND_JOBS)
                         .on(REFUND_JOBS.ID.eq(REVIEW_RESOLUTIONS.JOB_ID))
-                        .where(REVIEW_RESOLUTIONS.ID.in(ids), VisibleCallers.condition(PAYMENTS.CALLER))
+                        .where(REVIEW_RESOLUTIONS.ID.in(ids), scope.includes(PAYMENTS.CALLER))
                         .orderBy(REVIEW_RESOLUTIONS.ID)
                         .fetchInto(ProposalSummary.class));
     }

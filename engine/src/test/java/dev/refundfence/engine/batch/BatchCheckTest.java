@@ -26,6 +26,7 @@ import dev.refundfence.engine.Reports;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.batch.Batches.Actor;
 import dev.refundfence.engine.books.Payment;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.scenarios.DashboardProvider;
 import dev.refundfence.engine.types.LineVerdict;
 import dev.refundfence.engine.worker.Providers;
@@ -329,8 +330,8 @@ class BatchCheckTest {
         long id = shop.checked(ANN, tickets(1));
 
         assertThat(List.of(
-                        shop.start(id, Actor.operator("Ann")),
-                        shop.start(id, Actor.operator("stranger")),
+                        shop.start(id, Actor.operator(Scope.ALL, "Ann")),
+                        shop.start(id, Actor.operator(Scope.ALL, "stranger")),
                         shop.start(id, CALLER),
                         shop.start(id, Actor.caller(new Caller("kiosk"))),
                         shop.batches.start(id, BOB, "another digest", Set.of())))
@@ -343,7 +344,7 @@ class BatchCheckTest {
 
     @Test
     void batch_cannot_be_approved_after_uploader_loses_reviewer_role() {
-        long id = shop.checked(Actor.operator("removed"), tickets(1));
+        long id = shop.checked(Actor.operator(Scope.ALL, "removed"), tickets(1));
 
         Batches.CommandResult answer = shop.start(id, BOB);
         shop.runAndSend();
@@ -389,7 +390,8 @@ class BatchCheckTest {
         shop.runAndSend();
 
         assertThat(shop.outcomes(id)).containsOnly(entry(NEEDS_PERSON, 1));
-        assertThat(shop.store.engine.workList.find(key("a")).reason()).isEqualTo("held_approval");
+        assertThat(shop.store.engine.workList.find(Scope.ALL, key("a")).reason())
+                .isEqualTo("held_approval");
     }
 
     @ParameterizedTest
@@ -421,7 +423,8 @@ class BatchCheckTest {
 
         shop.runAndSend();
 
-        assertThat(shop.store.engine.workList.find(key("line")).reason()).isEqualTo("held_disputed");
+        assertThat(shop.store.engine.workList.find(Scope.ALL, key("line")).reason())
+                .isEqualTo("held_disputed");
     }
 
     @Test
@@ -477,7 +480,7 @@ class BatchCheckTest {
         shop.runAndSend();
 
         assertThat(List.of("k-1", "k-2")).map(shop::payouts).containsExactly(1L, 1L);
-        assertThat(shop.batches.listWithUnhandledLines(10)).isEmpty();
+        assertThat(shop.batches.listWithUnhandledLines(Scope.ALL, 10)).isEmpty();
     }
 
     @Test

@@ -14,6 +14,7 @@ import dev.refundfence.engine.Engine;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.batch.Batches.Actor;
 import dev.refundfence.engine.batch.LineResult.Outcome;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.dispatch.Admissions;
 import dev.refundfence.engine.dispatch.ProviderControls;
 import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.AuditInfo;
@@ -48,8 +49,8 @@ import java.util.stream.IntStream;
 
 /** The real batches, dispatcher's queue and sends, over a provider that ignores keys and pays every send. */
 public final class BatchFixture implements AutoCloseable {
-    public static final Actor ANN = Actor.operator("ann");
-    static final Actor BOB = Actor.operator("bob");
+    public static final Actor ANN = Actor.operator(Scope.ALL, "ann");
+    static final Actor BOB = Actor.operator(Scope.ALL, "bob");
     static final Actor CALLER = Actor.caller(SHOP);
 
     // A provider that stores its rejections could not pay after a top-up.
@@ -213,7 +214,7 @@ public final class BatchFixture implements AutoCloseable {
     }
 
     Batch batch(long id) {
-        return batches.find(id).orElseThrow();
+        return batches.find(Scope.ALL, id).orElseThrow();
     }
 
     /** Lets the runner do all that it can, while nothing is sent. */

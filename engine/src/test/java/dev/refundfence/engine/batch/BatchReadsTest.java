@@ -15,6 +15,7 @@ import dev.refundfence.core.Money;
 import dev.refundfence.engine.Reports;
 import dev.refundfence.engine.books.Payment;
 import dev.refundfence.engine.db.DatabaseClock;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.AuditInfo;
 import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.Change;
 import dev.refundfence.engine.scenarios.DashboardProvider;
@@ -229,7 +230,7 @@ class BatchReadsTest {
         shop.start(shop.checkedAgain(id, ANN), BatchFixture.BOB);
         shop.sendTo(provider);
         shop.runAndSend();
-        assertThat(shop.batches.listWithUnhandledLines(10)).isEmpty();
+        assertThat(shop.batches.listWithUnhandledLines(Scope.ALL, 10)).isEmpty();
         assertThat(shop.store.rows.job(shop.job("ticket")).getState()).isEqualTo(RefundState.SUCCEEDED);
     }
 

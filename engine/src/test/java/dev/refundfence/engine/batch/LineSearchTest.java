@@ -16,7 +16,7 @@ import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.batch.FoundLine.Position;
 import dev.refundfence.engine.batch.FoundLine.Status;
 import dev.refundfence.engine.books.Payment;
-import dev.refundfence.engine.db.VisibleCallers;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.report.AuditLog;
 import dev.refundfence.engine.report.PersonalDataEraser;
 import dev.refundfence.engine.report.PersonalDataEraser.ErasureResult;
@@ -61,7 +61,7 @@ class LineSearchTest {
         assertThat(keysFoundBy("j")).containsExactly("k-1", "k-2");
         assertThat(List.of("100", "order", "example.com", "%", "j_ne", "!", "\\"))
                 .allSatisfy(text -> assertThat(keysFoundBy(text)).as(text).isEmpty());
-        assertThat(search.search("2", Set.of("order-2")).lines()).hasSize(1);
+        assertThat(search.search(Scope.ALL, "2", Set.of("order-2")).lines()).hasSize(1);
     }
 
     @Test
@@ -78,10 +78,11 @@ class LineSearchTest {
 
         fixture.batches.resume(id, ANN);
         fixture.runAndSend();
-        assertThat(search.search("jane", Set.of()).lines())
+        assertThat(search.search(Scope.ALL, "jane", Set.of()).lines())
                 .extracting(FoundLine::refund)
                 .containsExactly(new FoundLine.Refund(key("k-1"), RefundState.SUCCEEDED));
-        assertThat(search.origins(List.of(key("k-1"), key("unknown"))).values())
+        assertThat(search.origins(Scope.ALL, List.of(key("k-1"), key("unknown")))
+                        .values())
                 .containsExactly(new LineSearch.Origin(new Position(id, 1), "#1001 · Jane.Doe@example.com"));
     }
 
@@ -91,7 +92,7 @@ class LineSearchTest {
                 new BatchLine.Parsed(4, List.of("order-1", "", ""), carrying("k-3", "order-1", "debit-1", 1_500L));
         long id = started(JANE, JOHN, sameAgain, line(4, 99_000, "", ""), leftOut("debit-5"), JANE);
 
-        withdrawals.withdrawLine(id, 2, "ann", "voucher");
+        withdrawals.withdrawLine(Scope.ALL, id, 2, "ann", "voucher");
         fixture.batches.cancel(id, ANN, "wrong file");
 
         assertThat(IntStream.rangeClosed(1, 6).mapToObj(line -> status(id, line)))
@@ -110,14 +111,14 @@ class LineSearchTest {
         fixture.batches.cancel(wrong, ANN, "wrong amount");
         long corrected = started(line(1, 150, "", ""));
 
-        assertThat(search.search("jane", Set.of()).lines())
+        assertThat(search.search(Scope.ALL, "jane", Set.of()).lines())
                 .extracting(FoundLine::replacedBy)
                 .containsExactly(new Position(corrected, 1));
 
         fixture.runAndSend();
 
         assertThat(status(wrong, 1)).as("1.50 has not paid 15.00").isEqualTo(Status.REPLACED);
-        assertThat(search.search("k-1", Set.of()).lines())
+        assertThat(search.search(Scope.ALL, "k-1", Set.of()).lines())
                 .extracting(FoundLine::position)
                 .containsExactly(new Position(corrected, 1));
     }
@@ -128,7 +129,7 @@ class LineSearchTest {
         fixture.batches.pause(paused, ANN);
         long corrected = started(line(1, 150, "", ""));
 
-        assertThat(search.ofPayment(SHOP, "order-1").waiting())
+        assertThat(search.ofPayment(Scope.ALL, SHOP, "order-1").waiting())
                 .extracting(FoundLine::position)
                 .containsExactly(new Position(corrected, 1));
 
@@ -150,7 +151,7 @@ class LineSearchTest {
         fixture.confirm(again, BOB);
 
         assertThat(status(first, 1)).isEqualTo(Status.REPLACED);
-        assertThat(search.ofPayment(SHOP, "order-1").waiting())
+        assertThat(search.ofPayment(Scope.ALL, SHOP, "order-1").waiting())
                 .extracting(found -> found.line().key())
                 .containsExactly("k-1:again");
     }
@@ -182,7 +183,7 @@ class LineSearchTest {
 
         registerJanesPaymentAs("shop-77");
 
-        assertThat(search.ofPayment(SHOP, "shop-77").waiting())
+        assertThat(search.ofPayment(Scope.ALL, SHOP, "shop-77").waiting())
                 .extracting(found -> found.line().key())
                 .containsExactly("k-1");
     }
@@ -192,15 +193,11 @@ class LineSearchTest {
         long id = started(JANE);
         fixture.runAndSend();
 
-        VisibleCallers.limitTo(Set.of("outlet"));
-        try {
-            assertThat(keysFoundBy("jane")).isEmpty();
-            assertThat(search.find(new Position(id, 1))).isEmpty();
-            assertThat(search.ofPayment(SHOP, "order-1").lines()).isEmpty();
-            assertThat(search.origins(List.of(key("k-1")))).isEmpty();
-        } finally {
-            VisibleCallers.reset();
-        }
+        Scope outlet = Scope.of(Set.of("outlet"));
+        assertThat(search.search(outlet, "jane", Set.of()).lines()).isEmpty();
+        assertThat(search.find(outlet, new Position(id, 1))).isEmpty();
+        assertThat(search.ofPayment(outlet, SHOP, "order-1").lines()).isEmpty();
+        assertThat(search.origins(outlet, List.of(key("k-1")))).isEmpty();
     }
 
     @Test
@@ -209,7 +206,7 @@ class LineSearchTest {
                 .mapToObj(n -> line(n, 1_500, "", n == 60 ? "Li" : "Lisa " + n))
                 .toArray(BatchLine[]::new));
 
-        assertThat(search.search("li", Set.of()).isComplete()).isFalse();
+        assertThat(search.search(Scope.ALL, "li", Set.of()).isComplete()).isFalse();
         assertThat(keysFoundBy("li")).hasSize(50).contains("k-60");
     }
 
@@ -232,15 +229,15 @@ class LineSearchTest {
             };
 
             for (String text : List.of("12500", "guest2500@", "k-2500", "order-2500", "debit-2500", "nobody")) {
-                assertThat(rowsRead.applyAsLong(() -> lines.search(text, Set.of())))
+                assertThat(rowsRead.applyAsLong(() -> lines.search(Scope.ALL, text, Set.of())))
                         .as(text)
                         .isBetween(1L, 200L);
             }
-            assertThat(rowsRead.applyAsLong(() -> lines.search("guest", Set.of())))
+            assertThat(rowsRead.applyAsLong(() -> lines.search(Scope.ALL, "guest", Set.of())))
                     .isLessThan(2_000);
-            assertThat(rowsRead.applyAsLong(() -> lines.ofPayment(SHOP, "order-1")))
+            assertThat(rowsRead.applyAsLong(() -> lines.ofPayment(Scope.ALL, SHOP, "order-1")))
                     .isLessThan(200);
-            assertThat(rowsRead.applyAsLong(() -> lines.origins(List.of(key("k-1")))))
+            assertThat(rowsRead.applyAsLong(() -> lines.origins(Scope.ALL, List.of(key("k-1")))))
                     .isLessThan(200);
         }
     }
@@ -265,7 +262,7 @@ class LineSearchTest {
     void personal_data_is_erased_even_if_payment_was_never_registered(String id) {
         long batch = started(JANE, JOHN, JANE, leftOut("debit-1"));
         assertThat(erase(id)).isEqualTo(new ErasureResult.InUse());
-        withdrawals.withdrawLine(batch, 1, "ann", "Jane took a voucher");
+        withdrawals.withdrawLine(Scope.ALL, batch, 1, "ann", "Jane took a voucher");
         fixture.runAndSend();
         assertThat(fixture.store.payments.find(SHOP, "order-1")).isEmpty();
 
@@ -354,7 +351,7 @@ class LineSearchTest {
     }
 
     private FoundLine find(long id, int line) {
-        return search.find(new Position(id, line)).orElseThrow();
+        return search.find(Scope.ALL, new Position(id, line)).orElseThrow();
     }
 
     private Status status(long id, int line) {
@@ -362,7 +359,7 @@ class LineSearchTest {
     }
 
     private List<String> keysFoundBy(String text) {
-        return search.search(text, Set.of()).lines().stream()
+        return search.search(Scope.ALL, text, Set.of()).lines().stream()
                 .map(found -> found.line().key())
                 .toList();
     }

@@ -19,6 +19,7 @@ import dev.refundfence.engine.Refunds;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.books.Payment;
 import dev.refundfence.engine.books.Payments.StoredPayment;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.intake.RegistrationResult;
 import dev.refundfence.engine.intake.Registrations;
 import dev.refundfence.engine.intake.RequestSource;
@@ -133,7 +134,7 @@ class PaymentIdsTest {
 
         assertThat(store.engine
                         .refundSearch
-                        .page(RefundFilter.ofPayment(SHOP, "order-1"), null, 10)
+                        .page(Scope.ALL, RefundFilter.ofPayment(SHOP, "order-1"), null, 10)
                         .items())
                 .extracting(RefundWithExtras::secondPaymentId)
                 .containsExactly("order-1", "order-1");

@@ -12,6 +12,7 @@ import dev.refundfence.core.OperationKey;
 import dev.refundfence.engine.Engine;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.books.Origin;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.dispatch.LowBalances;
 import dev.refundfence.engine.dispatch.LowBalances.LowBalance;
 import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.AuditInfo;
@@ -181,7 +182,7 @@ class SellersTest {
         });
         assertThat(fixture.batch(batch).state()).isEqualTo(BatchState.RUNNING);
         assertThat(fixture.controls.get(LEDGER).sendsPaused()).isFalse();
-        assertThat(store.engine.workList.totals())
+        assertThat(store.engine.workList.totals(Scope.ALL))
                 .extracting(WorkList.Total::cause, WorkList.Total::count)
                 .containsExactly(
                         tuple(trouble.equals("disconnects") ? "seller_disconnected" : "seller_balance_low", 8));
@@ -439,7 +440,7 @@ class SellersTest {
 
         // Operators find the refund's payment in the seller's dashboard, and have it read.
         var shown = new ValidPaymentRequest(SHOP, "order-1", payment(1, CLUB).providerRef(), null);
-        registrations.lookUpAndRegister(shown, "ann");
+        registrations.lookUpAndRegister(Scope.ALL, shown, "ann");
         assertThat(store.rows.openCases("order-1")).singleElement().asString().contains("paid_twice");
     }
 

@@ -9,6 +9,7 @@ import static dev.refundfence.engine.schema.Tables.OPERATION_KEYS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.engine.Refunds;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.intake.Canceller;
 import dev.refundfence.refund.CancellationResult;
 import java.util.List;
@@ -31,7 +32,7 @@ class SeveralFilesTest {
     void older_upload_does_not_pay_a_refund_that_a_newer_batch_cancelled() {
         long right = shop.checked(ANN, List.of(ticket("k-1", 450L)));
         long wrong = shop.cancelledWithItsFirstLinesQueued(List.of(ticket("k-1", 4_500L)));
-        shop.batches.markHandled(wrong, "ann", 1, "wrong amount");
+        shop.batches.markHandled(Scope.ALL, wrong, "ann", 1, "wrong amount");
 
         shop.start(right, BOB);
         shop.runAndSend();
@@ -63,7 +64,7 @@ class SeveralFilesTest {
         long second = shop.approved(tickets(2));
         shop.batches.cancel(second, ANN, "the first batch pays them");
         shop.countUnpaidLines();
-        shop.batches.markHandled(second, "ann", 2, "the first batch pays them");
+        shop.batches.markHandled(Scope.ALL, second, "ann", 2, "the first batch pays them");
 
         shop.runAndSend();
         assertThat(shop.batch(right).unhandledLines()).isOne();
@@ -71,7 +72,7 @@ class SeveralFilesTest {
         shop.start(shop.checkedAgain(right, ANN), BOB);
         shop.runAndSend();
         assertThat(shop.sends()).isOne();
-        assertThat(shop.batches.listWithUnhandledLines(10)).isEmpty();
+        assertThat(shop.batches.listWithUnhandledLines(Scope.ALL, 10)).isEmpty();
     }
 
     @Test
@@ -94,7 +95,7 @@ class SeveralFilesTest {
         long second =
                 shop.checked(ANN, List.of(ticket(show.keyOf("", "order-1", "A1").value(), 2_000L)));
 
-        withdrawals.withdrawLine(first, 1, "ann", "took a voucher");
+        withdrawals.withdrawLine(Scope.ALL, first, 1, "ann", "took a voucher");
         shop.start(second, BOB);
         shop.runAndSend();
 
@@ -111,7 +112,7 @@ class SeveralFilesTest {
         long second = shop.checked(ANN, tickets(1));
         shop.confirm(second, BOB);
 
-        withdrawals.withdrawLine(second, 1, "ann", "took a voucher");
+        withdrawals.withdrawLine(Scope.ALL, second, 1, "ann", "took a voucher");
 
         List<String> waived = shop.store.transactions.read(
                 sql -> sql.fetchValues(OPERATION_KEYS.OPERATION_KEY, OPERATION_KEYS.WAIVED.isTrue()));
@@ -149,7 +150,7 @@ class SeveralFilesTest {
         var show = new OperationKeyGenerator("show");
         long first =
                 shop.approved(List.of(ticket(show.keyOf("", "order-1", null).value(), 2_000L)));
-        withdrawals.withdrawLine(first, 1, "ann", "took a voucher");
+        withdrawals.withdrawLine(Scope.ALL, first, 1, "ann", "took a voucher");
 
         long second =
                 shop.approved(List.of(ticket(show.keyOf("", "order-1", "A1").value(), 2_000L)));
@@ -177,7 +178,7 @@ class SeveralFilesTest {
     void batch_line_cannot_be_cancelled_if_another_line_shares_its_key() {
         long id = shop.approved(List.of(ticket("k-1", 4_500L), carrying("k-1", "order-2", "debit-2", 3_000L)));
 
-        assertThat(withdrawals.withdrawLine(id, 1, "ann", "took a voucher"))
+        assertThat(withdrawals.withdrawLine(Scope.ALL, id, 1, "ann", "took a voucher"))
                 .isInstanceOf(CancellationResult.NotFound.class);
 
         shop.runAndSend();

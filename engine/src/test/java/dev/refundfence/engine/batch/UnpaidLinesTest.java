@@ -22,6 +22,7 @@ import dev.refundfence.core.OperationKey;
 import dev.refundfence.engine.Reports;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.books.Payment;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.refund.LockedRefund;
 import dev.refundfence.engine.refund.UnclaimedRefund;
 import dev.refundfence.engine.types.LineVerdict;
@@ -62,7 +63,7 @@ class UnpaidLinesTest {
         shop.start(again, BOB);
         shop.runAndSend();
         assertThat(shop.outcomes(again)).containsOnly(entry(PAID, 11));
-        assertThat(shop.batches.listWithUnhandledLines(10)).isEmpty();
+        assertThat(shop.batches.listWithUnhandledLines(Scope.ALL, 10)).isEmpty();
     }
 
     @Test
@@ -119,7 +120,7 @@ class UnpaidLinesTest {
         shop.finish(shop.store.claim(shop.job("k-1")));
         shop.batches.cancel(wrong, ANN, "4.50 for 15.00");
         shop.runWithoutSends();
-        assertThat(shop.batches.markHandled(wrong, "ann", 11, "a corrected file follows"))
+        assertThat(shop.batches.markHandled(Scope.ALL, wrong, "ann", 11, "a corrected file follows"))
                 .isInstanceOf(Batches.CommandResult.Done.class);
 
         long corrected = shop.approved(tickets(12));
@@ -127,7 +128,7 @@ class UnpaidLinesTest {
 
         assertThat(shop.outcomes(corrected)).containsOnly(entry(PAID, 11), entry(REJECTED, 1));
         assertThat(shop.sends()).isEqualTo(12);
-        assertThat(shop.batches.listWithUnhandledLines(10))
+        assertThat(shop.batches.listWithUnhandledLines(Scope.ALL, 10))
                 .as("the customer who got only 4.50")
                 .extracting(Batch::id, Batch::unhandledLines)
                 .containsExactly(tuple(corrected, 1));
@@ -155,7 +156,7 @@ class UnpaidLinesTest {
         shop.confirm(shop.checkedAgain(id, ANN), BOB, Set.of(LineWarning.KEY_USED));
         shop.runAndSend();
         assertThat(shop.payouts("a:again")).isOne();
-        assertThat(shop.batches.listWithUnhandledLines(10)).isEmpty();
+        assertThat(shop.batches.listWithUnhandledLines(Scope.ALL, 10)).isEmpty();
     }
 
     private static List<BatchLine.Request> ticketsOf(long minor, int count) {
@@ -175,7 +176,7 @@ class UnpaidLinesTest {
                 shop.approved(List.of(line("a", "order-1", 4_500L), carrying("b", "order-2", "debit-2", 4_500L)));
         shop.runAndSend();
 
-        assertThat(shop.batches.listWithUnhandledLines(10))
+        assertThat(shop.batches.listWithUnhandledLines(Scope.ALL, 10))
                 .extracting(Batch::id, Batch::unhandledLines)
                 .containsExactly(tuple(corrected, 1));
     }
@@ -199,7 +200,8 @@ class UnpaidLinesTest {
         long id = shop.approved(
                 List.of(tickets(1).getFirst(), line("b", "order-1", 100L), line("c", "no-such-order", 100L)));
         shop.runWithoutSends();
-        assertThat(shop.batches.markHandled(id, "ann", 1, "not ours")).isInstanceOf(Batches.CommandResult.Done.class);
+        assertThat(shop.batches.markHandled(Scope.ALL, id, "ann", 1, "not ours"))
+                .isInstanceOf(Batches.CommandResult.Done.class);
         shop.runWithoutSends();
         assertThat(shop.batch(id).unhandledLines()).isZero();
 
@@ -232,7 +234,7 @@ class UnpaidLinesTest {
 
         assertThat(shop.upload(CALLER, file)).isEqualTo(again);
         assertThat(shop.outcomes(again)).containsOnly(entry(PAID, 1));
-        assertThat(shop.batches.listWithUnhandledLines(10)).isEmpty();
+        assertThat(shop.batches.listWithUnhandledLines(Scope.ALL, 10)).isEmpty();
     }
 
     @Test
@@ -267,7 +269,7 @@ class UnpaidLinesTest {
         shop.batches.cancel(corrected, ANN, "too early");
         shop.runAndSend();
 
-        assertThat(shop.batches.listWithUnhandledLines(10))
+        assertThat(shop.batches.listWithUnhandledLines(Scope.ALL, 10))
                 .extracting(Batch::id)
                 .containsExactly(corrected);
         assertThat(shop.batch(shop.checkedAgain(wrong, ANN)).lines()).isZero();
@@ -279,7 +281,7 @@ class UnpaidLinesTest {
         shop.runWithoutSends();
         shop.decline("k-1");
 
-        assertThat(shop.batches.markHandled(id, "ann", 1, "not ours"))
+        assertThat(shop.batches.markHandled(Scope.ALL, id, "ann", 1, "not ours"))
                 .isInstanceOf(Batches.CommandResult.Rejected.class);
 
         assertThat(shop.batch(id).unhandledLines()).isEqualTo(2);
@@ -291,14 +293,14 @@ class UnpaidLinesTest {
         shop.runWithoutSends();
         long newer = shop.approved(List.of(line("k-1", "order-1", 1_500L), line("b", "no-such-order", 100L)));
         shop.runWithoutSends();
-        assertThat(shop.batches.markHandled(newer, "ann", 1, "b is not ours"))
+        assertThat(shop.batches.markHandled(Scope.ALL, newer, "ann", 1, "b is not ours"))
                 .isInstanceOf(Batches.CommandResult.Done.class);
         shop.runWithoutSends();
 
         shop.decline("k-1");
         shop.runWithoutSends();
 
-        assertThat(shop.batches.listWithUnhandledLines(10))
+        assertThat(shop.batches.listWithUnhandledLines(Scope.ALL, 10))
                 .extracting(Batch::id, Batch::unhandledLines)
                 .containsExactly(tuple(newer, 1));
     }
@@ -310,7 +312,7 @@ class UnpaidLinesTest {
         shop.batches.cancel(shop.checkedAgain(id, ANN), BOB, "one line looks odd");
         shop.runWithoutSends();
 
-        assertThat(shop.batches.listWithUnhandledLines(10))
+        assertThat(shop.batches.listWithUnhandledLines(Scope.ALL, 10))
                 .extracting(Batch::id, Batch::unhandledLines)
                 .containsExactly(tuple(id, 2));
     }
@@ -329,7 +331,7 @@ class UnpaidLinesTest {
 
         assertThat(List.of(
                         shop.batches.checkAgain(id, CALLER),
-                        shop.batches.checkAgain(id, Batches.Actor.operator("removed")),
+                        shop.batches.checkAgain(id, Batches.Actor.operator(Scope.ALL, "removed")),
                         shop.batches.checkAgain(id, ANN)))
                 .extracting(answer ->
                         ((Batches.CommandResult.Rejected) answer).reason().word())

@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.Refunds;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.intake.Canceller;
 import dev.refundfence.engine.types.BatchState;
 import dev.refundfence.refund.CancellationResult;
@@ -59,7 +60,7 @@ class WithdrawalsTest {
         CancellationResult answer = switch (way) {
             case CALLER_BY_KEY -> refunds.cancel(key("k-1"), Canceller.SHOP);
             case OPERATOR_BY_KEY -> refunds.cancel(key("k-1"), new Canceller.Operator("ann"));
-            case OPERATOR_BY_LINE -> withdrawals.withdrawLine(id, 1, "ann", "took a voucher");
+            case OPERATOR_BY_LINE -> withdrawals.withdrawLine(Scope.ALL, id, 1, "ann", "took a voucher");
         };
         assertThat(answer)
                 .isInstanceOf(
@@ -164,7 +165,7 @@ class WithdrawalsTest {
 
         assertThat(shop.outcomes(again)).containsOnly(entry(WITHDRAWN, 1));
         assertThat(shop.sends()).isZero();
-        assertThat(shop.batches.listWithUnhandledLines(10)).isEmpty();
+        assertThat(shop.batches.listWithUnhandledLines(Scope.ALL, 10)).isEmpty();
     }
 
     @Test
@@ -182,6 +183,7 @@ class WithdrawalsTest {
 
         assertThat(refunds.cancel(key("k-2"), new Canceller.Operator("ann")))
                 .isInstanceOf(CancellationResult.NotFound.class);
-        assertThat(withdrawals.withdrawLine(id, 2, "ann", "a typo")).isInstanceOf(CancellationResult.NotFound.class);
+        assertThat(withdrawals.withdrawLine(Scope.ALL, id, 2, "ann", "a typo"))
+                .isInstanceOf(CancellationResult.NotFound.class);
     }
 }

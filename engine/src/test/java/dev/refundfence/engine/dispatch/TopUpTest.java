@@ -16,6 +16,7 @@ import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.books.Origin;
 import dev.refundfence.engine.books.Outflows;
 import dev.refundfence.engine.books.rules.Outflow;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.dispatch.LowBalances.LowBalance;
 import dev.refundfence.engine.refund.WaitingRefunds;
 import dev.refundfence.engine.review.Resolutions;
@@ -137,6 +138,7 @@ class TopUpTest {
     void adding_funds_does_not_retry_a_refund_that_awaits_approval() {
         long job = waiting(failed("pr-1"));
         assertThat(store.resolutions.propose(
+                        Scope.ALL,
                         store.proposal(job, Resolution.CONFIRM_NOTHING_MOVED, Details.NONE),
                         Resolutions.DecisionMode.BULK))
                 .isInstanceOf(ResolutionResult.AwaitingApproval.class);

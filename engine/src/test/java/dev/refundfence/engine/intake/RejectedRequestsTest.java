@@ -13,6 +13,7 @@ import dev.refundfence.engine.Blocked;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.db.PausePoint;
 import dev.refundfence.engine.db.Paused;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.intake.RejectedRequests.Group;
 import dev.refundfence.engine.intake.RejectedRequests.RejectedRequest;
 import dev.refundfence.refund.IntakeResult;
@@ -48,11 +49,11 @@ class RejectedRequestsTest {
         reject(UNKNOWN);
         reject(MISMATCH);
         rejected.deleteResolved();
-        assertThat(rejected.search(key)).map(RejectedRequest::code).containsExactly("currency_mismatch");
+        assertThat(rejected.search(Scope.ALL, key)).map(RejectedRequest::code).containsExactly("currency_mismatch");
 
         store.refundIntake.accept(request);
 
-        assertThat(rejected.search(key)).isEmpty();
+        assertThat(rejected.search(Scope.ALL, key)).isEmpty();
         rejected.deleteResolved();
         assertThat(reject(UNKNOWN)).isEqualTo(UNKNOWN);
         int rows = store.transactions.read(
@@ -64,7 +65,9 @@ class RejectedRequestsTest {
     void rejected_request_is_recorded_with_its_currency_code_in_upper_case() {
         rejected.record(request.key(), "order-1", 1_500L, "eur", UNKNOWN);
 
-        assertThat(rejected.search(key)).map(RejectedRequest::amount).containsExactly(new Money(1_500, "EUR"));
+        assertThat(rejected.search(Scope.ALL, key))
+                .map(RejectedRequest::amount)
+                .containsExactly(new Money(1_500, "EUR"));
     }
 
     @Test
@@ -75,7 +78,7 @@ class RejectedRequestsTest {
         assertThat(List.of(dismiss(), dismiss())).containsExactly(true, false);
 
         assertThat(reject(UNKNOWN).code()).isEqualTo(RejectionCode.OPERATION_KEY_CANCELLED);
-        assertThat(rejected.search(key)).isEmpty();
+        assertThat(rejected.search(Scope.ALL, key)).isEmpty();
         assertThat(auditedActions()).containsExactly("dismiss_request");
         store.refundIntake.accept(request);
         assertThat(state()).isEqualTo(RefundState.CANCELLED);
@@ -110,9 +113,9 @@ class RejectedRequestsTest {
                 .containsExactly(
                         tuple("currency_mismatch", 1, false),
                         tuple("payment_unknown", RejectedRequests.MAX_PER_CODE, true));
-        assertThat(rejected.list(otherCaller, "", "", 0).getFirst().operationKey())
+        assertThat(rejected.list(Scope.ALL, otherCaller, "", "", 0).getFirst().operationKey())
                 .isEqualTo("key-0");
-        assertThat(rejected.search(key)).hasSize(1);
+        assertThat(rejected.search(Scope.ALL, key)).hasSize(1);
     }
 
     @Test
@@ -126,10 +129,10 @@ class RejectedRequestsTest {
                 .extracting(Group::count, Group::isFull)
                 .containsExactly(tuple(RejectedRequests.MAX_PER_PAYMENT + 1, true));
         assertThat(List.of("REAL", "Order-0098761", "#98761"))
-                .allSatisfy(text -> assertThat(rejected.search(text))
+                .allSatisfy(text -> assertThat(rejected.search(Scope.ALL, text))
                         .map(RejectedRequest::operationKey)
                         .containsExactly("real"));
-        assertThat(rejected.search("8761")).isEmpty();
+        assertThat(rejected.search(Scope.ALL, "8761")).isEmpty();
     }
 
     private Rejected reject(Rejected why) {
@@ -142,13 +145,13 @@ class RejectedRequestsTest {
     }
 
     private List<Group> groupsOfOtherCaller() {
-        return rejected.groups().stream()
+        return rejected.groups(Scope.ALL).stream()
                 .filter(group -> group.caller().equals(otherCaller))
                 .toList();
     }
 
     private boolean dismiss() {
-        return store.cancels.dismissRejected(request.key(), "ann", "took a voucher");
+        return store.cancels.dismissRejected(Scope.ALL, request.key(), "ann", "took a voucher");
     }
 
     private RefundState state() {

@@ -9,6 +9,7 @@ import dev.refundfence.core.NextAction;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.intake.RejectedRequests.RejectedRequest;
 import dev.refundfence.engine.refund.LockedRefund;
 import dev.refundfence.engine.refund.UnclaimedRefund;
@@ -203,7 +204,7 @@ class UnpaidItemsTest {
     void request_whose_run_was_cancelled_is_not_reported_as_taken_over() {
         requests.record(key("shirt"), payment, 1_500L, "EUR", UNAVAILABLE);
 
-        assertThat(store.cancels.dismissRejected(key("shirt"), Canceller.TEMPORAL_USER, "cancelled"))
+        assertThat(store.cancels.dismissRejected(Scope.ALL, key("shirt"), Canceller.TEMPORAL_USER, "cancelled"))
                 .isTrue();
 
         accept("shirt", payment, 1_500);
@@ -236,7 +237,7 @@ class UnpaidItemsTest {
         assertThat(listed())
                 .extracting(RejectedRequest::paymentId, it -> it.amount().minor(), RejectedRequest::isPossiblySettled)
                 .containsExactly(tuple(other, 4_000L, false), tuple(payment, 2_000L, true));
-        assertThat(requests.groups())
+        assertThat(requests.groups(Scope.ALL))
                 .extracting(RejectedRequests.Group::kind, RejectedRequests.Group::count)
                 .containsExactly(tuple(RejectedRequests.Kind.CONFLICT, 2));
     }
@@ -248,9 +249,12 @@ class UnpaidItemsTest {
         accept("T-8", other, 4_000);
         var conflict = (UnpaidItem.Conflict) listed().getFirst().item();
 
-        assertThat(store.cancels.dismissRejected(key("T-8"), "ann", "a bug")).isFalse();
-        assertThat(requests.dismissConflict(SHOP, conflict, "ann", "a bug")).isTrue();
-        assertThat(requests.dismissConflict(SHOP, conflict, "ann", "a bug")).isFalse();
+        assertThat(store.cancels.dismissRejected(Scope.ALL, key("T-8"), "ann", "a bug"))
+                .isFalse();
+        assertThat(requests.dismissConflict(Scope.ALL, SHOP, conflict, "ann", "a bug"))
+                .isTrue();
+        assertThat(requests.dismissConflict(Scope.ALL, SHOP, conflict, "ann", "a bug"))
+                .isFalse();
 
         assertThat(accept("T-8", other, 4_000)).isInstanceOf(IntakeResult.Conflict.class);
         assertThat(listed()).isEmpty();
@@ -308,7 +312,7 @@ class UnpaidItemsTest {
             accept("T-8", payment, minor);
         }
 
-        assertThat(requests.groups())
+        assertThat(requests.groups(Scope.ALL))
                 .extracting(RejectedRequests.Group::count, RejectedRequests.Group::isFull)
                 .containsExactly(tuple(RejectedRequests.MAX_PER_PAYMENT, true));
     }
@@ -341,7 +345,7 @@ class UnpaidItemsTest {
     @ParameterizedTest
     @CsvSource({"1000,", "4000, taken_over"})
     void dismissed_conflict_is_taken_over_but_the_keys_own_request_is_not(long retriedMinor, @Nullable String code) {
-        requests.dismissConflict(SHOP, conflictWithWaitingRequest(), "ann", "paid by voucher");
+        requests.dismissConflict(Scope.ALL, SHOP, conflictWithWaitingRequest(), "ann", "paid by voucher");
 
         assertThat(store.cancel(key("T-8"))).isEqualTo(new CancelledBeforeRequest(false));
         assertThat(store.cancel(key("T-8"))).isEqualTo(new CancelledBeforeRequest(false));
@@ -399,17 +403,17 @@ class UnpaidItemsTest {
     }
 
     private @Nullable String reportedCode(String key) {
-        return Objects.requireNonNull(store.engine.refundQueries.find(key(key)))
+        return Objects.requireNonNull(store.engine.refundQueries.find(Scope.ALL, key(key)))
                 .refund()
                 .failureCode();
     }
 
     private List<RejectedRequest> listed() {
-        return requests.list("", "", "", 0);
+        return requests.list(Scope.ALL, "", "", "", 0);
     }
 
     private List<String> refunds() {
-        List<OpenReview> entries = workList.page(null, WorkList.SortOrder.AGE, 0, 10);
+        List<OpenReview> entries = workList.page(Scope.ALL, null, WorkList.SortOrder.AGE, 0, 10);
         Set<Long> possiblySettled = workList.possiblySettled(entries);
         return entries.stream()
                 .map(it -> it.operationKey() + " " + it.cause()

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.refund.rules.Decision;
 import dev.refundfence.engine.types.WaitsFor;
 import dev.refundfence.provider.ProviderOutcome.Declined;
@@ -55,7 +56,7 @@ class EarlierFailuresTest {
         store.callAndWrite(paid, NextAction.SEND, StoreFixture.succeeded(paid));
         store.refundIntake.accept(StoreFixture.request(inFull, 700));
 
-        store.engine.workList.markHandled(List.of(fail(store.payment())), "ann", "took a voucher");
+        store.engine.workList.markHandled(Scope.ALL, List.of(fail(store.payment())), "ann", "took a voucher");
         store.cancels.waiveIfUnpaid(store.rows.key(fail(store.payment())));
         store.asOwner("UPDATE refund_jobs SET batch_id = 1 WHERE id = " + fail(store.payment()));
         store.asOwner("UPDATE refund_jobs SET waits_for = NULL WHERE state = 'failed'");

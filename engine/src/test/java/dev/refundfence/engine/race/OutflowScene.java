@@ -18,6 +18,7 @@ import dev.refundfence.engine.books.PaymentTables;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.db.DatabaseClock;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.db.Tx;
 import dev.refundfence.engine.evidence.OutflowLookups;
 import dev.refundfence.engine.review.Resolutions;
@@ -123,10 +124,14 @@ final class OutflowScene {
     }
 
     private void propose(Resolution resolution, Resolutions.DecisionMode manner) {
-        ResolutionResult answer =
-                store.resolutions.propose(store.proposal(holder.jobId(), resolution, Proposal.Details.NONE), manner);
+        ResolutionResult answer = store.resolutions.propose(
+                Scope.ALL, store.proposal(holder.jobId(), resolution, Proposal.Details.NONE), manner);
         proposal = ((ResolutionResult.AwaitingApproval) answer).id();
-        effect = store.engine.reviews.proposals(List.of(proposal)).getFirst().effect();
+        effect = store.engine
+                .reviews
+                .proposals(Scope.ALL, List.of(proposal))
+                .getFirst()
+                .effect();
     }
 
     /** Takes the step and returns the code of its result. */
@@ -151,7 +156,8 @@ final class OutflowScene {
                 yield "written";
             }
             case APPROVE ->
-                RaceStep.word(over.resolutions.approve(proposal, effect, "bob", Resolutions.DecisionMode.SINGLE));
+                RaceStep.word(
+                        over.resolutions.approve(Scope.ALL, proposal, effect, "bob", Resolutions.DecisionMode.SINGLE));
         };
     }
 

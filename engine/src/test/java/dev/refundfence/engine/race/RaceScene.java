@@ -5,6 +5,7 @@ import static dev.refundfence.engine.schema.Tables.REVIEW_RESOLUTIONS;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.race.RaceStep.RaceManner;
 import dev.refundfence.engine.refund.Jobs;
 import dev.refundfence.engine.review.Resolutions;
@@ -85,7 +86,7 @@ record RaceScene(
     ResolutionResult resolve(RaceManner manner) {
         if (manner != RaceManner.OTHER) {
             return store.resolutions.approve(
-                    proposals.getFirst(), "release 15.00 EUR", "bob", Resolutions.DecisionMode.SINGLE);
+                    Scope.ALL, proposals.getFirst(), "release 15.00 EUR", "bob", Resolutions.DecisionMode.SINGLE);
         }
         var opposite = new Proposal(
                 new Subject.OfRefund(key()),
@@ -94,7 +95,7 @@ record RaceScene(
                 Proposal.Details.forConfirmSucceeded("pr-" + job(), null),
                 new Proposal.Justification("the dashboard", "seen there"),
                 "cleo");
-        return store.resolutions.propose(opposite, Resolutions.DecisionMode.SINGLE);
+        return store.resolutions.propose(Scope.ALL, opposite, Resolutions.DecisionMode.SINGLE);
     }
 
     static Fence fence(RefundAttemptsRecord claim) {

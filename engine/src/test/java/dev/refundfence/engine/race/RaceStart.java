@@ -3,6 +3,7 @@ package dev.refundfence.engine.race;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.ExpectedVersion;
 import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.refund.rules.Decision;
 import dev.refundfence.engine.refund.rules.Decision.Explanation;
 import dev.refundfence.engine.review.Resolutions;
@@ -113,6 +114,7 @@ enum RaceStart {
     private static ExpectedVersion proposed(StoreFixture store, ExpectedVersion review) {
         // In bulk, even a small amount needs a second operator.
         store.resolutions.propose(
+                Scope.ALL,
                 store.proposal(review.jobId(), Resolution.CONFIRM_NOTHING_MOVED, Proposal.Details.NONE),
                 Resolutions.DecisionMode.BULK);
         return review;

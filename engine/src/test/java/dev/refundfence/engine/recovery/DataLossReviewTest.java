@@ -12,6 +12,7 @@ import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.Reports;
 import dev.refundfence.engine.ResultCode;
 import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.refund.rules.Decision;
 import dev.refundfence.engine.review.Approver;
 import dev.refundfence.engine.review.Resolutions.DecisionMode;
@@ -59,11 +60,13 @@ class DataLossReviewTest {
 
         store.rows.resumeSends();
         for (long each : jobs) {
-            ResolutionResult proposed = store.resolutions.propose(desk.proposal(each, SEND_AGAIN), DecisionMode.BULK);
+            ResolutionResult proposed =
+                    store.resolutions.propose(Scope.ALL, desk.proposal(each, SEND_AGAIN), DecisionMode.BULK);
             long proposal = ((ResolutionResult.AwaitingApproval) proposed).id();
             assertUnsentInReview(each);
 
-            store.resolutions.approve(proposal, store.reviewState(each).effect(), "bob", DecisionMode.BULK);
+            store.resolutions.approve(
+                    Scope.ALL, proposal, store.reviewState(each).effect(), "bob", DecisionMode.BULK);
             assertPaidOnce(each);
         }
     }

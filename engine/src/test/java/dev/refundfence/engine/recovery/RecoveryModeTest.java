@@ -9,6 +9,7 @@ import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.ResultCode;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.db.RecoveryModeException;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.dispatch.Admissions;
 import dev.refundfence.engine.dispatch.ProviderControls;
 import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.AuditInfo;
@@ -134,7 +135,7 @@ class RecoveryModeTest {
 
         assertRejectedByMode(() -> desk.propose(desk.proposal(job, Resolution.LOOK_UP_AGAIN)));
         assertRejectedByMode(() -> store.approve(proposal, "bob"));
-        assertRejectedByMode(() -> store.resolutions.reject(proposal, "wrong refund", "bob"));
+        assertRejectedByMode(() -> store.resolutions.reject(Scope.ALL, proposal, "wrong refund", "bob"));
 
         assertThat(fixture.state(job)).isEqualTo(RefundState.MANUAL_REVIEW);
     }

@@ -11,6 +11,7 @@ import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.Reports;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.books.Payment;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.intake.DeclaredHistory;
 import dev.refundfence.engine.refund.rules.Decision;
 import dev.refundfence.engine.refund.rules.Decision.Explanation;
@@ -211,12 +212,14 @@ class TransitionsTest {
         store.decide(store.proposal(job, Resolution.LOOK_UP_AGAIN, Details.NONE));
         store.moveToReview(store.claimed(job));
         store.resolutions.propose(
-                store.proposal(job, Resolution.PAID_ANOTHER_WAY, Details.NONE), Resolutions.DecisionMode.SINGLE);
+                Scope.ALL,
+                store.proposal(job, Resolution.PAID_ANOTHER_WAY, Details.NONE),
+                Resolutions.DecisionMode.SINGLE);
         store.storeWebhook(job, new ProviderOutcome.Succeeded("pr-" + job), true);
         store.writes.write(store.claimed(job));
         var payment =
                 new Subject.OfPayment(StoreFixture.SHOP, store.rows.job(job).getPaymentId());
-        ReviewState reviewState = store.resolutions.reviewState(payment);
+        ReviewState reviewState = store.resolutions.reviewState(Scope.ALL, payment);
         store.decide(new Proposal(
                 payment,
                 reviewState.version(),

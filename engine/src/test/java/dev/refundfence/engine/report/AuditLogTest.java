@@ -13,6 +13,7 @@ import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.books.outbox.UndeliveredEvents;
 import dev.refundfence.engine.db.OperatorActions;
 import dev.refundfence.engine.db.PageCursor;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.dispatch.ProviderControls;
 import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.AuditInfo;
 import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.Change;
@@ -56,7 +57,7 @@ class AuditLogTest {
         dismissOrphans();
         redriveTwice(review.jobId());
         store.engine.workList.markHandled(
-                List.of(store.returned(store.closedAsSucceeded().jobId())), "cy", "told her");
+                Scope.ALL, List.of(store.returned(store.closedAsSucceeded().jobId())), "cy", "told her");
         store.engine.operatorActions.record(
                 new OperatorActions.Action("bob", OperatorActions.Kind.LOG_IN, null, null, null));
         Recovery recovery = store.engine.recovery;
@@ -79,7 +80,7 @@ class AuditLogTest {
         transferredFrom = store.payment();
         Proposal transfer =
                 desk.proposal(transferredFrom, RECORD_TRANSFER, new Details(null, 700L, null, null, null, null));
-        store.resolutions.reject(desk.waiting(transfer), "not made", "bob");
+        store.resolutions.reject(Scope.ALL, desk.waiting(transfer), "not made", "bob");
     }
 
     private static void decideRequests() {

@@ -11,6 +11,7 @@ import dev.refundfence.engine.Rows;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.Databases;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl;
 import dev.refundfence.engine.report.QueuePositions.QueuePosition;
 import dev.refundfence.engine.types.Policy;
@@ -104,6 +105,7 @@ class QueuePositionsTest {
     }
 
     private static QueuePosition place(Engine engine, RefundKey key) {
-        return engine.queuePositions.find(engine.refundQueries.find(key).refund());
+        return engine.queuePositions.find(
+                engine.refundQueries.find(Scope.ALL, key).refund());
     }
 }

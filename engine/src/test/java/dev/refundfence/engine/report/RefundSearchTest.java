@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.core.Caller;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.db.PageCursor;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.refund.MetadataIndex;
 import dev.refundfence.engine.report.RefundFilter.Ids;
 import dev.refundfence.refund.RefundState;
@@ -136,16 +137,17 @@ class RefundSearchTest {
             1..,                          |
             """, quoteCharacter = '"')
     void finds_refund_by_any_identifier_or_amount(String text, String key) {
-        assertThat(keys(search.page(text(text), null, 10))).isEqualTo(key == null ? List.of() : List.of(key));
+        assertThat(keys(search.page(Scope.ALL, text(text), null, 10)))
+                .isEqualTo(key == null ? List.of() : List.of(key));
     }
 
     @Test
     void finds_a_payment_by_our_id_or_by_its_id_at_the_provider() {
-        assertThat(search.paymentsMatchingText("pay-3"))
+        assertThat(search.paymentsMatchingText(Scope.ALL, "pay-3"))
                 .hasSize(2)
-                .isEqualTo(search.paymentsMatchingText("3"))
-                .isEqualTo(search.paymentsMatchingText("PAY-3"));
-        assertThat(search.paymentsMatchingText("pi_kioskpay-3"))
+                .isEqualTo(search.paymentsMatchingText(Scope.ALL, "3"))
+                .isEqualTo(search.paymentsMatchingText(Scope.ALL, "PAY-3"));
+        assertThat(search.paymentsMatchingText(Scope.ALL, "pi_kioskpay-3"))
                 .singleElement()
                 .satisfies(found -> assertThat(found.payment().caller().value()).isEqualTo("kiosk"));
     }
@@ -185,7 +187,7 @@ class RefundSearchTest {
     }
 
     private static String paymentsOfAmount(RefundFilter filter, int limit) {
-        return search.paymentsOfAmount(filter, limit).stream()
+        return search.paymentsOfAmount(Scope.ALL, filter, limit).stream()
                 .map(found -> found.stored().payment().paymentId())
                 .collect(Collectors.joining(" "));
     }
@@ -193,13 +195,14 @@ class RefundSearchTest {
     @Test
     void metadata_search_finds_every_match_across_several_pages() {
         List<String> found = new ArrayList<>();
-        search.forEach(text("web"), match -> found.add(match.refund().operationKey()));
+        search.forEach(Scope.ALL, text("web"), match -> found.add(match.refund().operationKey()));
 
         List<String> expected = store.transactions.read(sql -> sql.fetch(
                         "SELECT operation_key FROM refund_jobs WHERE id % 4 = 0 ORDER BY created_at DESC, id DESC")
                 .getValues(0, String.class));
         assertThat(found).isEqualTo(expected);
-        assertThat(search.page(text("web"), null, expected.size()).items()).hasSizeLessThan(expected.size() / 2);
+        assertThat(search.page(Scope.ALL, text("web"), null, expected.size()).items())
+                .hasSizeLessThan(expected.size() / 2);
     }
 
     @Test
@@ -285,23 +288,26 @@ class RefundSearchTest {
         List<String> paged = new ArrayList<>();
         PageCursor next = null;
         do {
-            RefundSearch.Page page = search.page(filter, next, 700);
+            RefundSearch.Page page = search.page(Scope.ALL, filter, next, 700);
             paged.addAll(keys(page));
             next = page.next();
         } while (next != null);
         List<String> exported = new ArrayList<>();
-        search.forEach(filter, found -> exported.add(found.refund().operationKey()));
+        search.forEach(Scope.ALL, filter, found -> exported.add(found.refund().operationKey()));
 
         assertThat(expected).isNotEmpty().isEqualTo(paged).isEqualTo(exported);
-        assertThat(search.sums(filter, false)).containsExactlyInAnyOrderElementsOf(plainSums(condition));
+        assertThat(search.sums(Scope.ALL, filter, false)).containsExactlyInAnyOrderElementsOf(plainSums(condition));
     }
 
     @Test
     void search_omits_totals_if_too_many_refunds_match() {
         assertThat(search.sums(
-                        new RefundFilter(null, Set.of(), null, null, null, true, SECOND_DAY, THIRD_DAY, Ids.ANY), true))
+                        Scope.ALL,
+                        new RefundFilter(null, Set.of(), null, null, null, true, SECOND_DAY, THIRD_DAY, Ids.ANY),
+                        true))
                 .containsExactlyInAnyOrderElementsOf(plainSums("DATE(booked_at) = '2026-03-02'"));
-        assertThat(search.sums(new RefundFilter(null, Set.of(), null, null, null, true, null, null, Ids.ANY), true))
+        assertThat(search.sums(
+                        Scope.ALL, new RefundFilter(null, Set.of(), null, null, null, true, null, null, Ids.ANY), true))
                 .isNull();
     }
 

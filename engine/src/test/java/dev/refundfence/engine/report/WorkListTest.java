@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.engine.ExpectedVersion;
 import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.refund.LockedRefund;
 import dev.refundfence.engine.refund.UnclaimedRefund;
 import dev.refundfence.engine.review.ProposalDetails;
@@ -40,13 +41,13 @@ class WorkListTest {
         desk.waiting(desk.proposal(proposed.jobId(), SEND_AGAIN));
         long returned = store.returned(store.closedAsSucceeded().jobId());
 
-        assertThat(work.page(null, WorkList.SortOrder.MONEY, 0, 10))
+        assertThat(work.page(Scope.ALL, null, WorkList.SortOrder.MONEY, 0, 10))
                 .extracting(OpenReview::id)
                 .containsExactly(review, proposed.jobId(), returned);
-        assertThat(work.page(OpenReview.PROPOSED, WorkList.SortOrder.AGE, 0, 10))
+        assertThat(work.page(Scope.ALL, OpenReview.PROPOSED, WorkList.SortOrder.AGE, 0, 10))
                 .extracting(OpenReview::id)
                 .containsExactly(proposed.jobId());
-        assertThat(work.totals())
+        assertThat(work.totals(Scope.ALL))
                 .hasSize(3)
                 .allSatisfy(total -> assertThat(total.minor()).isEqualByComparingTo("1500"));
         assertThat(store.engine.backlogCounts.callsByHour())
@@ -74,9 +75,9 @@ class WorkListTest {
         long returned = store.returned(store.closedAsSucceeded().jobId());
         List<Long> ids = List.of(returned, store.closedAsSucceeded().jobId());
 
-        assertThat(work.markHandled(ids, "ann", "wrote to her")).isOne();
-        assertThat(work.markHandled(ids, "bob", "me too")).isZero();
-        assertThat(work.totals()).isEmpty();
+        assertThat(work.markHandled(Scope.ALL, ids, "ann", "wrote to her")).isOne();
+        assertThat(work.markHandled(Scope.ALL, ids, "bob", "me too")).isZero();
+        assertThat(work.totals(Scope.ALL)).isEmpty();
         assertThat(store.engine.auditLog.page(new AuditLog.Filter(null, "handle_return", null, null, null), null, 10))
                 .extracting(AuditLog.Entry::operator)
                 .containsExactly("ann");
@@ -90,7 +91,7 @@ class WorkListTest {
 
         store.storeWebhook(job, new Succeeded("pr-late"), true);
 
-        assertThat(work.totals()).extracting(WorkList.Total::cause).containsExactly("paid_twice");
+        assertThat(work.totals(Scope.ALL)).extracting(WorkList.Total::cause).containsExactly("paid_twice");
     }
 
     @Test
@@ -99,14 +100,15 @@ class WorkListTest {
         desk.waiting(desk.proposal(proposed.jobId(), SEND_AGAIN));
         long withSibling = store.inReview().jobId();
         store.accepted(store.rows.job(withSibling).getPaymentId());
-        List<OpenReview> items = work.page(null, WorkList.SortOrder.CAUSE, 0, 10);
+        List<OpenReview> items = work.page(Scope.ALL, null, WorkList.SortOrder.CAUSE, 0, 10);
 
-        assertThat(work.find(store.rows.key(proposed.jobId())).cause()).isEqualTo(OpenReview.PROPOSED);
+        assertThat(work.find(Scope.ALL, store.rows.key(proposed.jobId())).cause())
+                .isEqualTo(OpenReview.PROPOSED);
         assertThat(begunBy("ann", items)).extracting(OpenReview::id).containsExactly(proposed.jobId());
         assertThat(begunBy("bob", items)).isEmpty();
         assertThat(items)
                 .filteredOn(item -> !store.resolutions
-                        .reviewState(item.subject())
+                        .reviewState(Scope.ALL, item.subject())
                         .otherRefundTotals()
                         .equals(OtherRefundTotals.NONE))
                 .extracting(OpenReview::id)
@@ -118,7 +120,7 @@ class WorkListTest {
         String ofAnn = withProposal("ann");
         String ofCleo = withProposal("cleo");
         desk.outside(store.payment(), 10_200, true);
-        List<OpenReview> items = work.page(null, WorkList.SortOrder.AGE, 0, 10);
+        List<OpenReview> items = work.page(Scope.ALL, null, WorkList.SortOrder.AGE, 0, 10);
 
         assertThat(items).extracting(OpenReview::cause).containsExactly("proposed", "proposed", "exceeds_captured");
         assertThat(begunBy("ann", items)).extracting(OpenReview::paymentId).containsExactly(ofAnn);
@@ -130,7 +132,7 @@ class WorkListTest {
                 .filter(item -> item.awaitingApproval() != null)
                 .filter(item -> store.engine
                         .reviews
-                        .proposals(List.of(item.awaitingApproval()))
+                        .proposals(Scope.ALL, List.of(item.awaitingApproval()))
                         .getFirst()
                         .proposedBy()
                         .equals(operator))
@@ -147,7 +149,7 @@ class WorkListTest {
     @Test
     void approval_request_shows_its_requester() {
         store.refundIntake.accept(StoreFixture.request(store.payment(), 1_500), new Requester.Operator("ann"));
-        List<OpenReview> items = work.page(null, WorkList.SortOrder.AGE, 0, 10);
+        List<OpenReview> items = work.page(Scope.ALL, null, WorkList.SortOrder.AGE, 0, 10);
 
         assertThat(begunBy("ann", items)).extracting(OpenReview::cause).containsExactly("held_approval");
         assertThat(begunBy("bob", items)).isEmpty();
@@ -166,7 +168,7 @@ class WorkListTest {
             return true;
         });
 
-        assertThat(work.page("unpaid", WorkList.SortOrder.AGE, 0, 10))
+        assertThat(work.page(Scope.ALL, "unpaid", WorkList.SortOrder.AGE, 0, 10))
                 .extracting(OpenReview::id)
                 .containsExactly(store.rows.jobId(cancelledByCaller.key()));
     }

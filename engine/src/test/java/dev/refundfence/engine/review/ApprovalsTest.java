@@ -19,6 +19,7 @@ import dev.refundfence.engine.ResultCode;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.db.PausePoint;
 import dev.refundfence.engine.db.Paused;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.intake.RequestSource;
 import dev.refundfence.engine.review.rules.OtherRefundTotals;
 import dev.refundfence.engine.review.rules.ResolutionResult;
@@ -85,7 +86,7 @@ class ApprovalsTest {
             racing.join();
         }
 
-        assertThat(store.engine.workList.awaitingDecision(Reviews.HELD_APPROVAL, null, null, 10))
+        assertThat(store.engine.workList.awaitingDecision(Scope.ALL, Reviews.HELD_APPROVAL, null, null, 10))
                 .filteredOn(waiting -> waiting.paymentId().equals(payment))
                 .extracting(waiting -> waiting.operationKey())
                 .containsExactly(second.key().operationKey().value());
@@ -159,7 +160,7 @@ class ApprovalsTest {
 
     @Test
     void refund_awaiting_approval_is_listed_for_operators() {
-        assertThat(store.engine.workList.awaitingDecision(Reviews.HELD_APPROVAL, null, null, 10))
+        assertThat(store.engine.workList.awaitingDecision(Scope.ALL, Reviews.HELD_APPROVAL, null, null, 10))
                 .extracting(Reviews.OpenReview::id)
                 .containsExactly(job);
         assertThat(store.engine.backlogCounts.read().held()).containsEntry("approval", 1L);
@@ -207,7 +208,8 @@ class ApprovalsTest {
     @Test
     void repeated_approval_has_no_effect() {
         assertThat(approvals.approve(shown, "ANN")).isEqualTo("SELF_APPROVAL");
-        assertThat(store.resolutions.approve(shown.proposal(), "send 1.00 EUR", "bob", Resolutions.DecisionMode.SINGLE))
+        assertThat(store.resolutions.approve(
+                        Scope.ALL, shown.proposal(), "send 1.00 EUR", "bob", Resolutions.DecisionMode.SINGLE))
                 .isInstanceOf(ResolutionResult.Rejected.class);
         assertThat(approvals.approve(shown, "bob")).isEqualTo("applied");
         assertThat(store.rows.job(job).getNextRunAt()).isNotNull();
@@ -245,10 +247,10 @@ class ApprovalsTest {
     void approval_request_shows_refunds_made_outside_this_service() {
         new ReviewFixture(store).outside(store.rows.job(job).getPaymentId(), 700, true);
 
-        assertThat(store.engine.workList.awaitingDecision("held_approval", null, null, 10))
+        assertThat(store.engine.workList.awaitingDecision(Scope.ALL, "held_approval", null, null, 10))
                 .extracting(Reviews.OpenReview::awaitingApproval)
                 .containsExactly(shown.proposal());
-        assertThat(store.resolutions.reviewState(new Subject.OfRefund(key)))
+        assertThat(store.resolutions.reviewState(Scope.ALL, new Subject.OfRefund(key)))
                 .extracting(ReviewState::proposal, ReviewState::effect)
                 .containsExactly(shown.proposal(), "send 15.00 EUR in addition to 7.00 EUR refunded elsewhere");
     }

@@ -2,6 +2,7 @@ package dev.refundfence.engine.review;
 
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.Engine;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.review.rules.ResolutionResult;
 import dev.refundfence.engine.review.rules.ReviewState;
 import dev.refundfence.engine.review.rules.Subject;
@@ -17,15 +18,16 @@ public final class Approver {
 
     /** What an approver is shown now. */
     public ReviewState look(RefundKey key) {
-        return resolutions.reviewState(new Subject.OfRefund(key));
+        return resolutions.reviewState(Scope.ALL, new Subject.OfRefund(key));
     }
 
     public String approve(ReviewState seen, String operator) {
-        return word(resolutions.approve(seen.proposal(), seen.effect(), operator, Resolutions.DecisionMode.SINGLE));
+        return word(resolutions.approve(
+                Scope.ALL, seen.proposal(), seen.effect(), operator, Resolutions.DecisionMode.SINGLE));
     }
 
     public String reject(ReviewState seen, String reason, String operator) {
-        return word(resolutions.reject(seen.proposal(), reason, operator));
+        return word(resolutions.reject(Scope.ALL, seen.proposal(), reason, operator));
     }
 
     private static String word(ResolutionResult answer) {

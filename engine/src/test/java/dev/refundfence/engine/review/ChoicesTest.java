@@ -13,6 +13,7 @@ import dev.refundfence.core.Caller;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.books.rules.PaymentBooks;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.report.ConsistencyCheck;
 import dev.refundfence.engine.review.rules.Proposal.Details;
 import dev.refundfence.engine.review.rules.ResolutionResult;
@@ -85,7 +86,7 @@ class ChoicesTest {
         """)
     void operator_can_make_only_the_decisions_offered_for_refund(String scene, String expected) {
         Subject subject = subject(scene);
-        ReviewState standing = store.resolutions.reviewState(subject);
+        ReviewState standing = store.resolutions.reviewState(Scope.ALL, subject);
         assertThat(standing.choices().stream().map(ChoicesTest::brief).collect(Collectors.joining(" ")))
                 .isEqualTo(expected);
 
@@ -106,7 +107,7 @@ class ChoicesTest {
             }
         }
 
-        assertThat(store.resolutions.reviewState(subject).version()).isEqualTo(standing.version());
+        assertThat(store.resolutions.reviewState(Scope.ALL, subject).version()).isEqualTo(standing.version());
         assertThat(new ConsistencyCheck(store.transactions).findInconsistencies())
                 .isEmpty();
     }
@@ -130,7 +131,7 @@ class ChoicesTest {
 
     /** Names what the page would have filled in. */
     private ResolutionResult propose(Subject subject, Resolution resolution) {
-        ReviewState standing = store.resolutions.reviewState(subject);
+        ReviewState standing = store.resolutions.reviewState(Scope.ALL, subject);
         List<PaymentBooks.OutflowEntry> shown = Stream.concat(
                         standing.outflows().stream(), standing.external().outflows().stream())
                 .toList();

@@ -14,7 +14,7 @@ import dev.refundfence.engine.batch.BatchLine;
 import dev.refundfence.engine.batch.LineResult;
 import dev.refundfence.engine.books.Payment;
 import dev.refundfence.engine.books.Payments.StoredPayment;
-import dev.refundfence.engine.db.VisibleCallers;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.report.AuditLog;
 import dev.refundfence.engine.review.rules.Proposal;
 import dev.refundfence.engine.review.rules.Proposal.Details;
@@ -123,12 +123,15 @@ class MovePaymentTest {
     @Test
     void approver_needs_access_to_both_old_and_new_caller() {
         long move = desk.waiting(move());
-        VisibleCallers.limitTo(Set.of(SHOP.value()));
-        try {
-            assertThat(obstacle(store.approve(move, "bob"))).isEqualTo(Obstacle.ROLE_MISSING);
-        } finally {
-            VisibleCallers.reset();
-        }
+        String effect = store.engine
+                .reviews
+                .proposals(Scope.ALL, List.of(move))
+                .getFirst()
+                .effect();
+
+        assertThat(obstacle(store.resolutions.approve(
+                        Scope.of(Set.of(SHOP.value())), move, effect, "bob", Resolutions.DecisionMode.SINGLE)))
+                .isEqualTo(Obstacle.ROLE_MISSING);
     }
 
     @Test
@@ -139,7 +142,8 @@ class MovePaymentTest {
         batches.runAndSend();
 
         assertThat(batches.payouts(line(1_500L).key().value())).isZero();
-        assertThat(batches.batches.find(batch).orElseThrow().unhandledLines()).isOne();
+        assertThat(batches.batches.find(Scope.ALL, batch).orElseThrow().unhandledLines())
+                .isOne();
     }
 
     @Test

@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.review.rules.Proposal.Details;
 import dev.refundfence.engine.review.rules.ResolutionResult.Applied;
 import dev.refundfence.engine.review.rules.ResolutionResult.Obstacle;
@@ -119,7 +120,7 @@ public class PaidAnotherWayTest {
     @Test
     void manual_payout_proposed_twice_reduces_refundable_balance_once() {
         long job = desk.failed();
-        store.resolutions.reject(desk.waiting(desk.proposal(job, PAID_ANOTHER_WAY)), "no evidence", "bob");
+        store.resolutions.reject(Scope.ALL, desk.waiting(desk.proposal(job, PAID_ANOTHER_WAY)), "no evidence", "bob");
         assertThat(desk.reasons()).containsExactly("transfer_unapproved");
 
         desk.apply(desk.proposal(job, PAID_ANOTHER_WAY));

@@ -8,6 +8,7 @@ import static dev.refundfence.engine.types.Resolution.RECORD_TRANSFER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.review.Resolutions.DecisionMode;
 import dev.refundfence.engine.review.Reviews.OpenReview;
 import dev.refundfence.engine.review.rules.Proposal;
@@ -39,7 +40,7 @@ class PaymentDecisionsTest {
         long id = desk.waiting(desk.proposal(payment, DISMISS_OUTFLOW, hint));
         assertThat(desk.refundable(payment)).isEqualTo(9_300);
 
-        assertThat(store.resolutions.approve(id, "dismiss 7.00 EUR", "bob", DecisionMode.SINGLE))
+        assertThat(store.resolutions.approve(Scope.ALL, id, "dismiss 7.00 EUR", "bob", DecisionMode.SINGLE))
                 .isEqualTo(new Applied(id, false));
 
         assertThat(desk.refundable(payment)).isEqualTo(10_000);
@@ -94,7 +95,7 @@ class PaymentDecisionsTest {
         assertThat(desk.reasons()).containsExactly("exceeds_captured");
         long id = desk.waiting(desk.proposal(payment, ACCEPT_DIFFERENCE, firstCase()));
 
-        store.resolutions.approve(id, "accept 2.00 EUR", "bob", DecisionMode.SINGLE);
+        store.resolutions.approve(Scope.ALL, id, "accept 2.00 EUR", "bob", DecisionMode.SINGLE);
 
         assertThat(desk.reasons()).isEmpty();
         assertThat(desk.standing(payment).cases())
@@ -111,7 +112,7 @@ class PaymentDecisionsTest {
         assertThat(desk.refundable(payment)).isEqualTo(9_300);
         assertThat(desk.reasons()).containsExactly("transfer_unapproved");
 
-        store.resolutions.approve(id, "record 7.00 EUR", "bob", DecisionMode.SINGLE);
+        store.resolutions.approve(Scope.ALL, id, "record 7.00 EUR", "bob", DecisionMode.SINGLE);
 
         assertThat(desk.refundable(payment)).isEqualTo(9_300);
         assertThat(desk.reasons()).isEmpty();
@@ -119,7 +120,7 @@ class PaymentDecisionsTest {
 
     @Test
     void manual_payout_still_reduces_balance_after_approver_rejects_it() {
-        store.resolutions.reject(desk.waiting(transfer()), "it was never made", "bob");
+        store.resolutions.reject(Scope.ALL, desk.waiting(transfer()), "it was never made", "bob");
         assertThat(desk.refundable(payment)).isEqualTo(9_300);
         assertThat(obstacle(desk.propose(desk.proposal(payment, ACCEPT_DIFFERENCE, firstCase()))))
                 .isEqualTo(Obstacle.NOT_APPLICABLE);
@@ -147,7 +148,8 @@ class PaymentDecisionsTest {
         long id = desk.waiting(desk.proposal(payment, ACCEPT_DIFFERENCE, firstCase()));
         desk.outside(payment, 100, true);
 
-        assertThat(store.resolutions.reject(id, "it is more now", "bob")).isEqualTo(new ProposalRejected(id));
+        assertThat(store.resolutions.reject(Scope.ALL, id, "it is more now", "bob"))
+                .isEqualTo(new ProposalRejected(id));
     }
 
     private Proposal transfer() {

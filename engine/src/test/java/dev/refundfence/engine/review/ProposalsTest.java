@@ -20,6 +20,7 @@ import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.db.PausePoint;
 import dev.refundfence.engine.db.Paused;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.refund.rules.Decision;
 import dev.refundfence.engine.review.Resolutions.DecisionMode;
 import dev.refundfence.engine.review.Reviews.OpenReview;
@@ -73,13 +74,13 @@ class ProposalsTest {
         long id = desk.waiting(desk.proposal(job, CONFIRM_SUCCEEDED));
 
         assertThat(obstacle(store.approve(id, "ANN"))).isEqualTo(Obstacle.SELF_APPROVAL);
-        assertThat(obstacle(store.resolutions.approve(id, "book 1.50 EUR", "bob", DecisionMode.SINGLE)))
+        assertThat(obstacle(store.resolutions.approve(Scope.ALL, id, "book 1.50 EUR", "bob", DecisionMode.SINGLE)))
                 .isEqualTo(Obstacle.REVIEW_CHANGED);
         assertThat(store.rows.job(job)).isEqualTo(before);
         assertThat(store.reviewState(job).outflows()).isEmpty();
         assertThat(store.reviewState(job).proposal()).isEqualTo(id);
 
-        assertThat(store.resolutions.approve(id, "book 15.00 EUR", "bob", DecisionMode.SINGLE))
+        assertThat(store.resolutions.approve(Scope.ALL, id, "book 15.00 EUR", "bob", DecisionMode.SINGLE))
                 .isEqualTo(new Applied(id, false));
         assertThat(store.reviewState(job).proposal()).isNull();
     }
@@ -119,12 +120,15 @@ class ProposalsTest {
         long id = desk.waiting(desk.proposal(job, SEND_AGAIN));
 
         assertThat(List.of(
-                        split.propose(desk.proposal(subject, LOOK_UP_AGAIN, Details.NONE, "bob"), DecisionMode.SINGLE),
-                        split.approve(id, "send 15.00 EUR", "cleo", DecisionMode.SINGLE),
-                        split.reject(id, "no", "vera")))
+                        split.propose(
+                                Scope.ALL,
+                                desk.proposal(subject, LOOK_UP_AGAIN, Details.NONE, "bob"),
+                                DecisionMode.SINGLE),
+                        split.approve(Scope.ALL, id, "send 15.00 EUR", "cleo", DecisionMode.SINGLE),
+                        split.reject(Scope.ALL, id, "no", "vera")))
                 .map(ReviewFixture::obstacle)
                 .containsOnly(Obstacle.ROLE_MISSING);
-        assertThat(split.approve(id, "send 15.00 EUR", "Bob", DecisionMode.SINGLE))
+        assertThat(split.approve(Scope.ALL, id, "send 15.00 EUR", "Bob", DecisionMode.SINGLE))
                 .isInstanceOf(Applied.class);
     }
 
@@ -133,7 +137,7 @@ class ProposalsTest {
         long id = desk.waiting(desk.proposal(job, SEND_AGAIN));
         Resolutions withoutAnn = withStaff(Map.of("bob", Set.of(OperatorPermissions.Role.APPROVER)));
 
-        assertThat(obstacle(withoutAnn.approve(id, "send 15.00 EUR", "bob", DecisionMode.SINGLE)))
+        assertThat(obstacle(withoutAnn.approve(Scope.ALL, id, "send 15.00 EUR", "bob", DecisionMode.SINGLE)))
                 .isEqualTo(Obstacle.AUTHOR_REMOVED);
     }
 
@@ -149,9 +153,10 @@ class ProposalsTest {
         Resolutions blind = withoutLookup();
 
         assertThat(obstacle(desk.propose(release))).isEqualTo(Obstacle.PAYOUT_RECORDED);
-        assertThat(obstacle(blind.propose(release, DecisionMode.BULK))).isEqualTo(Obstacle.BULK_NOT_SUPPORTED);
-        var waiting = (AwaitingApproval) blind.propose(release, DecisionMode.SINGLE);
-        assertThat(blind.approve(waiting.id(), "release 15.00 EUR", "bob", DecisionMode.SINGLE))
+        assertThat(obstacle(blind.propose(Scope.ALL, release, DecisionMode.BULK)))
+                .isEqualTo(Obstacle.BULK_NOT_SUPPORTED);
+        var waiting = (AwaitingApproval) blind.propose(Scope.ALL, release, DecisionMode.SINGLE);
+        assertThat(blind.approve(Scope.ALL, waiting.id(), "release 15.00 EUR", "bob", DecisionMode.SINGLE))
                 .isInstanceOf(Applied.class);
 
         assertThat(store.rows.job(sent.jobId()).getState()).isEqualTo(RefundState.FAILED);
@@ -167,13 +172,14 @@ class ProposalsTest {
 
     @Test
     void marking_refunds_as_failed_in_bulk_needs_approval() {
-        assertThat(store.resolutions.propose(desk.proposal(desk.inReview(), LOOK_UP_AGAIN), DecisionMode.BULK))
+        assertThat(store.resolutions.propose(
+                        Scope.ALL, desk.proposal(desk.inReview(), LOOK_UP_AGAIN), DecisionMode.BULK))
                 .isInstanceOf(Applied.class);
 
         var waiting = (AwaitingApproval)
-                store.resolutions.propose(desk.proposal(job, CONFIRM_NOTHING_MOVED), DecisionMode.BULK);
+                store.resolutions.propose(Scope.ALL, desk.proposal(job, CONFIRM_NOTHING_MOVED), DecisionMode.BULK);
 
-        assertThat(store.resolutions.approve(waiting.id(), "release 15.00 EUR", "bob", DecisionMode.BULK))
+        assertThat(store.resolutions.approve(Scope.ALL, waiting.id(), "release 15.00 EUR", "bob", DecisionMode.BULK))
                 .isInstanceOf(Applied.class);
     }
 
@@ -182,9 +188,10 @@ class ProposalsTest {
     void unconfirmed_refunds_cannot_be_marked_as_paid_in_bulk(Resolution resolution, String effect) {
         Proposal proposal = desk.proposal(job, resolution);
 
-        assertThat(obstacle(store.resolutions.propose(proposal, DecisionMode.BULK)))
+        assertThat(obstacle(store.resolutions.propose(Scope.ALL, proposal, DecisionMode.BULK)))
                 .isEqualTo(Obstacle.BULK_NOT_SUPPORTED);
-        assertThat(obstacle(store.resolutions.approve(desk.waiting(proposal), effect, "bob", DecisionMode.BULK)))
+        assertThat(obstacle(
+                        store.resolutions.approve(Scope.ALL, desk.waiting(proposal), effect, "bob", DecisionMode.BULK)))
                 .isEqualTo(Obstacle.BULK_NOT_SUPPORTED);
     }
 
@@ -197,9 +204,9 @@ class ProposalsTest {
                         booking(proven, "pr-other", 1_400),
                         booking(proven, "pr-" + proven, 1_500),
                         booking(unproven, "pr-" + unproven, 1_400)))
-                .extracting(proposal -> obstacle(store.resolutions.propose(proposal, DecisionMode.BULK)))
+                .extracting(proposal -> obstacle(store.resolutions.propose(Scope.ALL, proposal, DecisionMode.BULK)))
                 .containsOnly(Obstacle.BULK_NOT_SUPPORTED);
-        assertThat(store.resolutions.propose(booking(proven, "pr-" + proven, 1_400), DecisionMode.BULK))
+        assertThat(store.resolutions.propose(Scope.ALL, booking(proven, "pr-" + proven, 1_400), DecisionMode.BULK))
                 .isInstanceOf(AwaitingApproval.class);
     }
 
@@ -216,7 +223,8 @@ class ProposalsTest {
             desk.apply(desk.proposal(other, Resolution.ALREADY_PAID));
         }
 
-        assertThat(obstacle(store.resolutions.propose(desk.proposal(job, Resolution.ALREADY_PAID), DecisionMode.BULK)))
+        assertThat(obstacle(store.resolutions.propose(
+                        Scope.ALL, desk.proposal(job, Resolution.ALREADY_PAID), DecisionMode.BULK)))
                 .isEqualTo(Obstacle.BULK_NOT_SUPPORTED);
     }
 
@@ -226,9 +234,11 @@ class ProposalsTest {
         Proposal proposal = desk.proposal(job, CONFIRM_SUCCEEDED);
         long id = desk.waiting(proposal);
 
-        assertThat(store.resolutions.reject(id, "the wrong id", operator)).isEqualTo(new ProposalRejected(id));
+        assertThat(store.resolutions.reject(Scope.ALL, id, "the wrong id", operator))
+                .isEqualTo(new ProposalRejected(id));
 
-        assertThat(store.resolutions.reject(id, "the wrong id", operator)).isEqualTo(new ProposalRejected(id));
+        assertThat(store.resolutions.reject(Scope.ALL, id, "the wrong id", operator))
+                .isEqualTo(new ProposalRejected(id));
         assertThat(obstacle(store.approve(id, "cleo"))).isEqualTo(Obstacle.REVIEW_CHANGED);
         assertThat(obstacle(desk.propose(proposal))).isEqualTo(Obstacle.REVIEW_CHANGED);
         assertThat(store.reviewState(job).proposal()).isNull();
@@ -240,7 +250,8 @@ class ProposalsTest {
         long id = desk.waiting(desk.proposal(job, CONFIRM_SUCCEEDED));
         store.approve(id, "bob");
 
-        assertThat(obstacle(store.resolutions.reject(id, "too late", "cleo"))).isEqualTo(Obstacle.REVIEW_CHANGED);
+        assertThat(obstacle(store.resolutions.reject(Scope.ALL, id, "too late", "cleo")))
+                .isEqualTo(Obstacle.REVIEW_CHANGED);
     }
 
     @ParameterizedTest
@@ -297,14 +308,14 @@ class ProposalsTest {
         Subject payment = new Subject.OfPayment(new Caller("another"), desk.paymentOf(job));
         Justification grounds = new Justification("ticket 7", "seen");
 
-        assertThat(store.resolutions.reviewState(refund)).isNull();
-        assertThat(store.resolutions.reviewState(payment)).isNull();
+        assertThat(store.resolutions.reviewState(Scope.ALL, refund)).isNull();
+        assertThat(store.resolutions.reviewState(Scope.ALL, payment)).isNull();
         assertThat(List.of(
                         desk.propose(new Proposal(refund, "v", LOOK_UP_AGAIN, Details.NONE, grounds, "ann")),
                         desk.propose(new Proposal(
                                 payment, "v", DISMISS_OUTFLOW, ProposalDetails.ofOutflow(1), grounds, "ann")),
-                        store.resolutions.approve(0, "none", "bob", DecisionMode.SINGLE),
-                        store.resolutions.reject(0, "no", "bob")))
+                        store.resolutions.approve(Scope.ALL, 0, "none", "bob", DecisionMode.SINGLE),
+                        store.resolutions.reject(Scope.ALL, 0, "no", "bob")))
                 .map(ReviewFixture::obstacle)
                 .containsOnly(Obstacle.NOT_FOUND);
     }
@@ -313,8 +324,8 @@ class ProposalsTest {
     void operators_cannot_resolve_refund_whose_provider_is_not_configured() {
         Resolutions elsewhere = store.engine(new Providers(Map.of()), settings -> settings).resolutions;
 
-        assertThat(elsewhere.reviewState(subject).choices()).isEmpty();
-        assertThat(obstacle(elsewhere.propose(desk.proposal(job, LOOK_UP_AGAIN), DecisionMode.SINGLE)))
+        assertThat(elsewhere.reviewState(Scope.ALL, subject).choices()).isEmpty();
+        assertThat(obstacle(elsewhere.propose(Scope.ALL, desk.proposal(job, LOOK_UP_AGAIN), DecisionMode.SINGLE)))
                 .isEqualTo(Obstacle.PROVIDER_UNKNOWN);
     }
 }

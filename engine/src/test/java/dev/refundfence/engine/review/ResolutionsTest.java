@@ -13,6 +13,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.review.rules.Proposal.Details;
 import dev.refundfence.engine.review.rules.ResolutionResult.Applied;
 import dev.refundfence.engine.review.rules.ResolutionResult.Obstacle;
@@ -71,7 +72,11 @@ class ResolutionsTest {
 
         assertThat(store.rows.lastEvent(job))
                 .containsIgnoringWhitespaces("\"amount_minor\": 1500", "\"moved_minor\": 1000");
-        assertThat(store.engine.refundQueries.find(store.rows.key(job)).refund().movedMinor())
+        assertThat(store.engine
+                        .refundQueries
+                        .find(Scope.ALL, store.rows.key(job))
+                        .refund()
+                        .movedMinor())
                 .isEqualTo(1_000);
     }
 

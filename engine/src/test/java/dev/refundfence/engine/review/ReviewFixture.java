@@ -8,6 +8,7 @@ import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.Reports;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.books.Payment;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.refund.rules.CallResult;
 import dev.refundfence.engine.report.ConsistencyCheck;
 import dev.refundfence.engine.review.Resolutions.DecisionMode;
@@ -138,12 +139,12 @@ public record ReviewFixture(StoreFixture store) {
     }
 
     public ReviewState standing(String payment) {
-        return store.resolutions.reviewState(new Subject.OfPayment(StoreFixture.SHOP, payment));
+        return store.resolutions.reviewState(Scope.ALL, new Subject.OfPayment(StoreFixture.SHOP, payment));
     }
 
     /** A proposal on the subject as it stands now. */
     public Proposal proposal(Subject subject, Resolution resolution, Details details, String operator) {
-        String version = store.resolutions.reviewState(subject).version();
+        String version = store.resolutions.reviewState(Scope.ALL, subject).version();
         return new Proposal(
                 subject, version, resolution, details, new Justification("the dashboard", "seen there"), operator);
     }
@@ -161,7 +162,7 @@ public record ReviewFixture(StoreFixture store) {
     }
 
     public ResolutionResult propose(Proposal proposal) {
-        return store.resolutions.propose(proposal, DecisionMode.SINGLE);
+        return store.resolutions.propose(Scope.ALL, proposal, DecisionMode.SINGLE);
     }
 
     /** Submits a proposal that must wait for its approval, and returns its id. */
@@ -187,7 +188,7 @@ public record ReviewFixture(StoreFixture store) {
     }
 
     public List<OpenReview> listed() {
-        return store.engine.workList.awaitingDecision(null, null, null, Reviews.MAX_PAGE_SIZE);
+        return store.engine.workList.awaitingDecision(Scope.ALL, null, null, null, Reviews.MAX_PAGE_SIZE);
     }
 
     /** The reasons of all that is listed, after a check that our records add up. */

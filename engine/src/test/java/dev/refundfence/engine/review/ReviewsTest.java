@@ -14,6 +14,7 @@ import dev.refundfence.engine.ExpectedVersion;
 import dev.refundfence.engine.Reports;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.db.PageCursor;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.evidence.EvidenceInbox.InboxResult;
 import dev.refundfence.engine.report.RefundDetails;
 import dev.refundfence.engine.report.RefundQueries;
@@ -127,7 +128,7 @@ class ReviewsTest {
                         OpenReview::subject, OpenReview::reason, OpenReview::amountMinor, OpenReview::awaitingApproval)
                 .containsExactly(
                         tuple(new Subject.OfPayment(StoreFixture.SHOP, payment), "exceeds_captured", 200L, id));
-        assertThat(reviews.proposals(List.of(id)))
+        assertThat(reviews.proposals(Scope.ALL, List.of(id)))
                 .usingRecursiveFieldByFieldElementComparatorIgnoringFields("proposedAt")
                 .containsExactly(new Reviews.ProposalSummary(
                         id,
@@ -159,7 +160,7 @@ class ReviewsTest {
                 .extracting(OpenReview::id, OpenReview::reason, OpenReview::awaitingApproval)
                 .containsExactly(tuple(job, "proposed", ofRefund), tuple(0L, "proposed", ofPayment));
 
-        store.resolutions.reject(ofPayment, "it is real", "bob");
+        store.resolutions.reject(Scope.ALL, ofPayment, "it is real", "bob");
         store.approve(ofRefund, "bob");
 
         assertThat(desk.listed()).isEmpty();
@@ -172,12 +173,12 @@ class ReviewsTest {
                 store.inReview().jobId(),
                 store.inReview().jobId());
         List<Long> read = new ArrayList<>();
-        List<OpenReview> page = work.awaitingDecision(null, null, null, 2);
+        List<OpenReview> page = work.awaitingDecision(Scope.ALL, null, null, null, 2);
         while (!page.isEmpty()) {
             assertThat(page).hasSizeLessThanOrEqualTo(2);
             page.forEach(open -> read.add(open.id()));
             OpenReview last = page.getLast();
-            page = work.awaitingDecision(null, null, new PageCursor(last.since(), last.id()), 2);
+            page = work.awaitingDecision(Scope.ALL, null, null, new PageCursor(last.since(), last.id()), 2);
         }
         assertThat(read).doesNotHaveDuplicates().containsSubsequence(made);
     }
@@ -187,7 +188,7 @@ class ReviewsTest {
         ExpectedVersion review = store.inReview();
         assertThat(all("outcome_unknown")).anyMatch(open -> open.id() == review.jobId());
         assertThat(all("amount_mismatch")).noneMatch(open -> open.id() == review.jobId());
-        assertThat(work.awaitingDecision(null, "nobody", null, 100)).isEmpty();
+        assertThat(work.awaitingDecision(Scope.ALL, null, "nobody", null, 100)).isEmpty();
     }
 
     @Test
@@ -250,6 +251,6 @@ class ReviewsTest {
     }
 
     private List<OpenReview> all(String reason) {
-        return work.awaitingDecision(reason, null, null, Reviews.MAX_PAGE_SIZE);
+        return work.awaitingDecision(Scope.ALL, reason, null, null, Reviews.MAX_PAGE_SIZE);
     }
 }

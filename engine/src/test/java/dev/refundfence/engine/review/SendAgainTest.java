@@ -8,6 +8,7 @@ import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.ExpectedVersion;
 import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.review.Resolutions.DecisionMode;
 import dev.refundfence.engine.review.rules.Proposal.Details;
 import dev.refundfence.engine.review.rules.ResolutionResult;
@@ -41,10 +42,10 @@ class SendAgainTest {
 
     private ResolutionResult decide(ExpectedVersion review, Resolution resolution, ProviderContract contract) {
         var resolutions = store.engine(contract).resolutions;
-        ResolutionResult answer =
-                resolutions.propose(store.proposal(review.jobId(), resolution, Details.NONE), DecisionMode.SINGLE);
+        ResolutionResult answer = resolutions.propose(
+                Scope.ALL, store.proposal(review.jobId(), resolution, Details.NONE), DecisionMode.SINGLE);
         return answer instanceof AwaitingApproval(long id)
-                ? resolutions.approve(id, "send 15.00 EUR", "bob", DecisionMode.SINGLE)
+                ? resolutions.approve(Scope.ALL, id, "send 15.00 EUR", "bob", DecisionMode.SINGLE)
                 : answer;
     }
 

@@ -21,6 +21,7 @@ import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.books.Disputes;
 import dev.refundfence.engine.db.PausePoint;
 import dev.refundfence.engine.db.Paused;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.intake.Canceller;
 import dev.refundfence.engine.intake.RequestSource;
 import dev.refundfence.engine.review.Resolutions.DecisionMode;
@@ -197,7 +198,7 @@ class SingleOperatorLimitsTest {
                 });
         Resolutions reading = engine(ledger).resolutions;
 
-        assertThat(outcome(reading.propose(transfer(payment, 4_000), DecisionMode.SINGLE)))
+        assertThat(outcome(reading.propose(Scope.ALL, transfer(payment, 4_000), DecisionMode.SINGLE)))
                 .isEqualTo(expected);
 
         assertThat(balancesDuringRead).containsExactly(6_000L);
@@ -205,7 +206,7 @@ class SingleOperatorLimitsTest {
 
     @Test
     void operator_cannot_approve_own_manual_payout_even_within_limit() {
-        resolutions.propose(transfer(payment, 2_000), DecisionMode.SINGLE_WITH_APPROVAL);
+        resolutions.propose(Scope.ALL, transfer(payment, 2_000), DecisionMode.SINGLE_WITH_APPROVAL);
         long transfer = desk.standing(payment).outflows().getLast().id();
 
         assertThat(decide(desk.proposal(payment, Resolution.CONFIRM_OUTFLOW, ProposalDetails.ofOutflow(transfer))))
@@ -301,7 +302,8 @@ class SingleOperatorLimitsTest {
 
         assertThat(brief(store.transactions.read(sql -> engine.lineIntake.accept(sql, line, terms, 0))))
                 .isEqualTo(WAITS);
-        assertThat(resolutions.propose(desk.proposal(desk.inReview(), CONFIRM_NOTHING_MOVED), DecisionMode.BULK))
+        assertThat(resolutions.propose(
+                        Scope.ALL, desk.proposal(desk.inReview(), CONFIRM_NOTHING_MOVED), DecisionMode.BULK))
                 .isInstanceOf(ResolutionResult.AwaitingApproval.class);
     }
 
@@ -329,7 +331,7 @@ class SingleOperatorLimitsTest {
     @Test
     void operator_can_ask_for_approval_even_within_limit() {
         assertThat(List.of(transfer(payment, 100), desk.proposal(desk.inReview(), CONFIRM_NOTHING_MOVED)))
-                .map(proposal -> outcome(resolutions.propose(proposal, DecisionMode.SINGLE_WITH_APPROVAL)))
+                .map(proposal -> outcome(resolutions.propose(Scope.ALL, proposal, DecisionMode.SINGLE_WITH_APPROVAL)))
                 .containsOnly(WAITS);
     }
 
@@ -421,7 +423,7 @@ class SingleOperatorLimitsTest {
     }
 
     private String decide(Proposal proposal) {
-        return outcome(resolutions.propose(proposal, DecisionMode.SINGLE));
+        return outcome(resolutions.propose(Scope.ALL, proposal, DecisionMode.SINGLE));
     }
 
     private static String outcome(ResolutionResult answer) {
@@ -433,7 +435,7 @@ class SingleOperatorLimitsTest {
     }
 
     private String announced(long job, Resolution resolution) {
-        return resolutions.reviewState(new Subject.OfRefund(store.rows.key(job))).choices().stream()
+        return resolutions.reviewState(Scope.ALL, new Subject.OfRefund(store.rows.key(job))).choices().stream()
                         .anyMatch(choice -> choice.resolution() == resolution && !choice.needsApproval())
                 ? ALONE
                 : WAITS;

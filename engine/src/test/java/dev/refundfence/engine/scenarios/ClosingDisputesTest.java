@@ -4,6 +4,7 @@ import static dev.refundfence.engine.StoreFixture.SHOP;
 import static dev.refundfence.engine.schema.Tables.OPERATOR_ACTIONS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.review.ProposalDetails;
 import dev.refundfence.engine.review.Resolutions;
 import dev.refundfence.engine.review.rules.Proposal;
@@ -41,7 +42,7 @@ class ClosingDisputesTest extends ReadablePayment {
     @Test
     void waiting_refund_is_sent_after_operators_close_dispute_as_won() {
         var proposed = (ResolutionResult.AwaitingApproval)
-                store.resolutions.propose(closing("dp", null), Resolutions.DecisionMode.SINGLE);
+                store.resolutions.propose(Scope.ALL, closing("dp", null), Resolutions.DecisionMode.SINGLE);
         assertThat(store.rows.job(job).getWaitsFor()).isEqualTo(new WaitsFor.Held(HoldReason.DISPUTED));
 
         store.approve(proposed.id(), "bob");
@@ -86,7 +87,7 @@ class ClosingDisputesTest extends ReadablePayment {
 
         store.decide(closing("dp", 3_000L));
 
-        assertThat(store.resolutions.reviewState(payment).outflows())
+        assertThat(store.resolutions.reviewState(Scope.ALL, payment).outflows())
                 .filteredOn(entry -> entry.outflow().source() == ReportSource.CALLER)
                 .extracting(entry -> entry.outflow().status().hasContradictingHint())
                 .containsExactly(true);
@@ -115,7 +116,7 @@ class ClosingDisputesTest extends ReadablePayment {
     @Test
     void proposal_to_close_dispute_cannot_be_approved_after_new_webhook() {
         var proposed = (ResolutionResult.AwaitingApproval)
-                store.resolutions.propose(closing("dp", null), Resolutions.DecisionMode.SINGLE);
+                store.resolutions.propose(Scope.ALL, closing("dp", null), Resolutions.DecisionMode.SINGLE);
         report(Dispute.Status.OPEN, 1);
 
         assertThat(store.approve(proposed.id(), "bob")).isInstanceOf(ResolutionResult.Rejected.class);
@@ -124,19 +125,20 @@ class ClosingDisputesTest extends ReadablePayment {
     @Test
     void refund_keeps_waiting_while_the_caller_still_says_the_payment_is_disputed() {
         store.disputes.setDisputed(SHOP, provider.name, true);
-        assertThat(store.resolutions.propose(closing("other", 3_000L), Resolutions.DecisionMode.SINGLE))
+        assertThat(store.resolutions.propose(Scope.ALL, closing("other", 3_000L), Resolutions.DecisionMode.SINGLE))
                 .isInstanceOf(ResolutionResult.Rejected.class);
 
         store.decide(closing("dp", null));
 
-        assertThat(store.resolutions.reviewState(payment).openDisputes()).isEmpty();
+        assertThat(store.resolutions.reviewState(Scope.ALL, payment).openDisputes())
+                .isEmpty();
         assertThat(store.rows.job(job).getWaitsFor()).isEqualTo(new WaitsFor.Held(HoldReason.DISPUTED));
     }
 
     private Proposal closing(String disputeId, Long lostMinor) {
         return new Proposal(
                 payment,
-                store.resolutions.reviewState(payment).version(),
+                store.resolutions.reviewState(Scope.ALL, payment).version(),
                 Resolution.CLOSE_DISPUTE,
                 ProposalDetails.ofDispute(disputeId, lostMinor),
                 new Proposal.Justification("the dashboard", "decided there"),

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.review.rules.Proposal.Details;
 import dev.refundfence.engine.review.rules.Subject;
 import dev.refundfence.engine.types.OutflowKind;
@@ -162,7 +163,7 @@ class ConcurrentPaymentChangesTest extends ReadablePayment {
 
     private String version() {
         return store.resolutions
-                .reviewState(new Subject.OfPayment(SHOP, provider.name))
+                .reviewState(Scope.ALL, new Subject.OfPayment(SHOP, provider.name))
                 .version();
     }
 }

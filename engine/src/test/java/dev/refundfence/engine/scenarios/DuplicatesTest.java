@@ -3,6 +3,7 @@ package dev.refundfence.engine.scenarios;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.intake.Canceller;
 import dev.refundfence.engine.review.Approver;
 import dev.refundfence.engine.review.Resolutions;
@@ -207,7 +208,7 @@ class DuplicatesTest extends ReadablePayment {
         provider.refunds.getFirst().status = Status.FAILED;
 
         ResolutionResult result = books.resolutions.propose(
-                store.proposal(job, Resolution.ALREADY_PAID, Details.NONE), Resolutions.DecisionMode.SINGLE);
+                Scope.ALL, store.proposal(job, Resolution.ALREADY_PAID, Details.NONE), Resolutions.DecisionMode.SINGLE);
         books.lookUp();
 
         assertThat(result).isInstanceOf(ResolutionResult.Rejected.class);
@@ -222,8 +223,8 @@ class DuplicatesTest extends ReadablePayment {
         assertPossibleDuplicate(job);
 
         var proposed = (ResolutionResult.AwaitingApproval)
-                books.resolutions.propose(store.proposal(job, Resolution.BOTH_OWED, Details.NONE), mode);
-        books.resolutions.approve(proposed.id(), "send 30.00 EUR", "bob", mode);
+                books.resolutions.propose(Scope.ALL, store.proposal(job, Resolution.BOTH_OWED, Details.NONE), mode);
+        books.resolutions.approve(Scope.ALL, proposed.id(), "send 30.00 EUR", "bob", mode);
 
         assertThat(turn(job)).isEqualTo("succeeded");
         assertThat(paid()).containsExactly(3_000L, 3_000L);
@@ -260,7 +261,9 @@ class DuplicatesTest extends ReadablePayment {
         long job = books.accept(3_000);
         assertPossibleDuplicate(job);
         var proposed = (ResolutionResult.AwaitingApproval) books.resolutions.propose(
-                store.proposal(job, Resolution.CONFIRM_NOTHING_MOVED, Details.NONE), Resolutions.DecisionMode.SINGLE);
+                Scope.ALL,
+                store.proposal(job, Resolution.CONFIRM_NOTHING_MOVED, Details.NONE),
+                Resolutions.DecisionMode.SINGLE);
         failDashboardRefund();
         assertThat(turn(job)).isEqualTo("manual_review");
 
@@ -271,7 +274,8 @@ class DuplicatesTest extends ReadablePayment {
         assertThat(store.rows.job(job).getReviewReason()).isEqualTo(ReviewReason.DECISION_UNAPPROVED);
         assertThat(paid()).containsExactly(0L);
 
-        books.resolutions.approve(proposed.id(), "release 30.00 EUR", "bob", Resolutions.DecisionMode.SINGLE);
+        books.resolutions.approve(
+                Scope.ALL, proposed.id(), "release 30.00 EUR", "bob", Resolutions.DecisionMode.SINGLE);
         assertThat(turn(job)).isEqualTo("manual_review");
 
         apply(job, Resolution.SEND_AGAIN);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.engine.Reports;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.db.DatabaseClock;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.review.Resolutions;
 import dev.refundfence.engine.review.rules.Proposal.Details;
 import dev.refundfence.engine.review.rules.ResolutionResult;
@@ -128,7 +129,7 @@ class LateStatusChangesTest extends ReadablePayment {
 
         var booking = Details.forConfirmSucceeded(provider.refunds.getFirst().id, null);
         books.resolutions.propose(
-                store.proposal(job, Resolution.CONFIRM_SUCCEEDED, booking), Resolutions.DecisionMode.SINGLE);
+                Scope.ALL, store.proposal(job, Resolution.CONFIRM_SUCCEEDED, booking), Resolutions.DecisionMode.SINGLE);
 
         assertThat(books.cases()).containsExactly("succeeded_after_failed");
     }

@@ -4,13 +4,12 @@ import static dev.refundfence.engine.StoreFixture.SHOP;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Caller;
-import dev.refundfence.engine.db.VisibleCallers;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.intake.RegistrationResult;
 import dev.refundfence.engine.review.rules.Subject;
 import dev.refundfence.refund.RejectionCode;
 import dev.refundfence.refund.ValidPaymentRequest;
 import java.util.Set;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -19,23 +18,18 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class LimitedOperatorTest extends PaymentWithAPast {
 
-    @AfterEach
-    void liftTheLimit() {
-        VisibleCallers.reset();
-    }
+    private static final Scope OUTLET = Scope.of(Set.of("outlet"));
 
     @Test
     void operator_restricted_to_one_caller_cannot_register_another_callers_payment() {
         register();
         var request = new ValidPaymentRequest(new Caller("outlet"), charge, at(charge), null);
-        assertThat(registrations.lookUpAndRegister(request, "ann"))
+        assertThat(registrations.lookUpAndRegister(Scope.ALL, request, "ann"))
                 .isInstanceOf(RegistrationResult.AlreadyRegistered.class);
         captured += 1_000;
 
-        VisibleCallers.limitTo(Set.of("outlet"));
-
         assertRejectedWhole(
-                () -> registrations.lookUpAndRegister(request, "ann"),
+                () -> registrations.lookUpAndRegister(OUTLET, request, "ann"),
                 RejectionCode.PAYMENT_CONFLICT,
                 "another caller");
     }
@@ -44,10 +38,8 @@ class LimitedOperatorTest extends PaymentWithAPast {
     void operator_restricted_to_one_caller_cannot_view_another_callers_payment() {
         register();
         var payment = new Subject.OfPayment(SHOP, id);
-        assertThat(store.resolutions.reviewState(payment)).isNotNull();
+        assertThat(store.resolutions.reviewState(Scope.ALL, payment)).isNotNull();
 
-        VisibleCallers.limitTo(Set.of("outlet"));
-
-        assertThat(store.resolutions.reviewState(payment)).isNull();
+        assertThat(store.resolutions.reviewState(OUTLET, payment)).isNull();
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.review.Resolutions;
 import dev.refundfence.engine.review.rules.Proposal.Details;
 import dev.refundfence.engine.review.rules.ResolutionResult;
@@ -104,7 +105,9 @@ class ListedPaymentTest {
 
     private Obstacle obstacleToTransfer(long job) {
         ResolutionResult answer = books.resolutions.propose(
-                store.proposal(job, Resolution.PAID_ANOTHER_WAY, Details.NONE), Resolutions.DecisionMode.SINGLE);
+                Scope.ALL,
+                store.proposal(job, Resolution.PAID_ANOTHER_WAY, Details.NONE),
+                Resolutions.DecisionMode.SINGLE);
         return answer instanceof ResolutionResult.Rejected rejected ? rejected.obstacle() : null;
     }
 }

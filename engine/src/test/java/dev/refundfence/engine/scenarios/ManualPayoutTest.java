@@ -3,6 +3,7 @@ package dev.refundfence.engine.scenarios;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.review.Resolutions;
 import dev.refundfence.engine.review.rules.Proposal.Details;
 import dev.refundfence.engine.review.rules.ResolutionResult;
@@ -31,7 +32,7 @@ class ManualPayoutTest extends ReadablePayment {
         rejection = null;
 
         var proposed = (ResolutionResult.AwaitingApproval) proposeTransfer(job);
-        books.resolutions.approve(proposed.id(), "close 30.00 EUR", "bob", Resolutions.DecisionMode.SINGLE);
+        books.resolutions.approve(Scope.ALL, proposed.id(), "close 30.00 EUR", "bob", Resolutions.DecisionMode.SINGLE);
 
         assertThat(store.rows.job(job).getState()).isEqualTo(RefundState.PAID_ANOTHER_WAY);
         assertThat(store.rows.job(job).getFailureCode()).isEqualTo("manual_payout");
@@ -106,7 +107,8 @@ class ManualPayoutTest extends ReadablePayment {
         var proposed = (ResolutionResult.AwaitingApproval) proposeTransfer(job);
         disputes = List.of(dispute(Dispute.Status.OPEN));
 
-        assertThat(books.resolutions.approve(proposed.id(), "close 30.00 EUR", "bob", Resolutions.DecisionMode.SINGLE))
+        assertThat(books.resolutions.approve(
+                        Scope.ALL, proposed.id(), "close 30.00 EUR", "bob", Resolutions.DecisionMode.SINGLE))
                 .isInstanceOf(ResolutionResult.Rejected.class);
         assertThat(store.rows.job(job).getFailureCode()).isEqualTo("card_gone");
     }
@@ -152,12 +154,12 @@ class ManualPayoutTest extends ReadablePayment {
     void manual_payout_reduces_the_balance_even_if_the_provider_is_unavailable() {
         answer = new PaymentRead.Described(new Money(0, "EUR"), null, false, PaymentRead.RefundCoverage.EXPLAINED);
         var proposed = (ResolutionResult.AwaitingApproval)
-                books.resolutions.propose(transferOf(3_000), Resolutions.DecisionMode.SINGLE);
+                books.resolutions.propose(Scope.ALL, transferOf(3_000), Resolutions.DecisionMode.SINGLE);
         assertThat(lastQuery).isNull();
-        books.resolutions.approve(proposed.id(), "record 30.00 EUR", "bob", Resolutions.DecisionMode.SINGLE);
+        books.resolutions.approve(Scope.ALL, proposed.id(), "record 30.00 EUR", "bob", Resolutions.DecisionMode.SINGLE);
 
         answer = new PaymentRead.NoResponse(new ProviderOutcome.NotSent("busy"));
-        books.resolutions.approve(proposed.id(), "record 30.00 EUR", "bob", Resolutions.DecisionMode.SINGLE);
+        books.resolutions.approve(Scope.ALL, proposed.id(), "record 30.00 EUR", "bob", Resolutions.DecisionMode.SINGLE);
 
         assertThat(books.cases()).containsExactly("transfer_unapproved");
         assertThat(books.entries()).containsExactly("reported 3000");

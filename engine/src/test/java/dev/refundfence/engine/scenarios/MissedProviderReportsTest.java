@@ -3,6 +3,7 @@ package dev.refundfence.engine.scenarios;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.review.Resolutions;
 import dev.refundfence.engine.review.rules.Proposal.Details;
 import dev.refundfence.engine.review.rules.ResolutionResult;
@@ -224,6 +225,7 @@ class MissedProviderReportsTest extends ReadablePayment {
         turn(job);
         change(provider.refunds.getFirst(), Status.PENDING);
         assertThat(books.resolutions.propose(
+                        Scope.ALL,
                         store.proposal(
                                 job,
                                 Resolution.CONFIRM_SUCCEEDED,

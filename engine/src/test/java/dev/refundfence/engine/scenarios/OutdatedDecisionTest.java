@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.review.rules.Proposal.Details;
 import dev.refundfence.engine.review.rules.ResolutionResult;
 import dev.refundfence.engine.review.rules.Subject;
@@ -77,12 +78,12 @@ class OutdatedDecisionTest extends ReadablePayment {
         String dispute = "dp-" + provider.name;
         books.show(new Dispute(dispute, List.of(provider.name), Dispute.Status.LOST, THIRTY, null));
         var payment = new Subject.OfPayment(StoreFixture.SHOP, provider.name);
-        String seen = store.resolutions.reviewState(payment).version();
+        String seen = store.resolutions.reviewState(Scope.ALL, payment).version();
 
         store.asOwner("INSERT INTO settlement_lines (file_id, line, provider_refund_id, provider_payment_ids, entry,"
                 + " status, amount_minor, currency, may_be_converted)"
                 + " VALUES (-1, 1, '" + dispute + "', '', 'txn_2', 'chargeback', 3000, 'EUR', FALSE)");
 
-        assertThat(store.resolutions.reviewState(payment).version()).isNotEqualTo(seen);
+        assertThat(store.resolutions.reviewState(Scope.ALL, payment).version()).isNotEqualTo(seen);
     }
 }

@@ -2,7 +2,7 @@ package dev.refundfence.engine.scenarios;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.engine.db.VisibleCallers;
+import dev.refundfence.engine.db.Scope;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -19,16 +19,12 @@ class PaymentAliasTest extends PaymentWithAPast {
         ask("second", 2_000, payment(charge, null));
 
         assertThat(found(charge.toUpperCase(Locale.ROOT))).containsExactly(id);
-        VisibleCallers.limitTo(Set.of("outlet"));
-        try {
-            assertThat(found(charge)).isEmpty();
-        } finally {
-            VisibleCallers.reset();
-        }
+        assertThat(store.engine.refundSearch.paymentsMatchingText(Scope.of(Set.of("outlet")), charge))
+                .isEmpty();
     }
 
     private static List<String> found(String text) {
-        return store.engine.refundSearch.paymentsMatchingText(text).stream()
+        return store.engine.refundSearch.paymentsMatchingText(Scope.ALL, text).stream()
                 .map(stored -> stored.payment().paymentId())
                 .toList();
     }

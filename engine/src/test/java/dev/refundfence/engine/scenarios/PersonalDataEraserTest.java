@@ -15,6 +15,7 @@ import dev.refundfence.engine.batch.BatchFixture;
 import dev.refundfence.engine.batch.BatchLine;
 import dev.refundfence.engine.batch.BatchUploads;
 import dev.refundfence.engine.db.RollingScan;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.refund.rules.CallResult;
 import dev.refundfence.engine.report.AuditLog;
 import dev.refundfence.engine.report.ConsistencyCheck;
@@ -154,7 +155,7 @@ class PersonalDataEraserTest {
         return store
                 .engineWith(settings -> settings.searchableMetadata(List.of("customer")))
                 .refundSearch
-                .page(byName, null, 10)
+                .page(Scope.ALL, byName, null, 10)
                 .items()
                 .stream()
                 .map(found -> found.refund().operationKey())
@@ -180,7 +181,7 @@ class PersonalDataEraserTest {
 
         assertIsKept(refund.paymentId());
 
-        store.engine.workList.markHandled(List.of(job), "ann", NAME);
+        store.engine.workList.markHandled(Scope.ALL, List.of(job), "ann", NAME);
         content.eraseNextExpired();
         assertThat(columnsWithTheName()).isEmpty();
     }
@@ -339,7 +340,7 @@ class PersonalDataEraserTest {
         var payment = new Subject.OfPayment(SHOP, transferred);
         desk.apply(new Proposal(
                 payment,
-                store.resolutions.reviewState(payment).version(),
+                store.resolutions.reviewState(Scope.ALL, payment).version(),
                 Resolution.RECORD_TRANSFER,
                 new Proposal.Details(null, 700L, null, null, null, null),
                 new Proposal.Justification(NAME, NAME),

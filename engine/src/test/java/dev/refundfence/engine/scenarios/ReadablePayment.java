@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.review.ProposalDetails;
 import dev.refundfence.engine.review.Resolutions;
 import dev.refundfence.engine.review.rules.Proposal;
@@ -194,7 +195,9 @@ abstract class ReadablePayment {
 
     ResolutionResult proposeTransfer(long job) {
         return books.resolutions.propose(
-                store.proposal(job, Resolution.PAID_ANOTHER_WAY, Details.NONE), Resolutions.DecisionMode.SINGLE);
+                Scope.ALL,
+                store.proposal(job, Resolution.PAID_ANOTHER_WAY, Details.NONE),
+                Resolutions.DecisionMode.SINGLE);
     }
 
     void assertTransferIsRejected(long job, Obstacle obstacle) {
@@ -215,7 +218,7 @@ abstract class ReadablePayment {
 
     ResolutionResult decide(Resolution resolution, OutflowKind kind) {
         var payment = new Subject.OfPayment(SHOP, provider.name);
-        ReviewState standing = store.resolutions.reviewState(payment);
+        ReviewState standing = store.resolutions.reviewState(Scope.ALL, payment);
         long id = standing.outflows().stream()
                 .filter(entry -> entry.outflow().kind() == kind)
                 .findAny()
@@ -230,7 +233,7 @@ abstract class ReadablePayment {
         var payment = new Subject.OfPayment(SHOP, provider.name);
         return new Proposal(
                 payment,
-                store.resolutions.reviewState(payment).version(),
+                store.resolutions.reviewState(Scope.ALL, payment).version(),
                 Resolution.RECORD_TRANSFER,
                 Details.forConfirmSucceeded(null, minor),
                 new Proposal.Justification("the bank", "sent there"),
@@ -245,10 +248,10 @@ abstract class ReadablePayment {
 
     void proposeToAcceptCases() {
         var payment = new Subject.OfPayment(SHOP, provider.name);
-        for (var open : store.resolutions.reviewState(payment).cases()) {
+        for (var open : store.resolutions.reviewState(Scope.ALL, payment).cases()) {
             store.decide(new Proposal(
                     payment,
-                    store.resolutions.reviewState(payment).version(),
+                    store.resolutions.reviewState(Scope.ALL, payment).version(),
                     Resolution.ACCEPT_DIFFERENCE,
                     ProposalDetails.ofCase(open.id()),
                     new Proposal.Justification("the ticket", "close enough"),

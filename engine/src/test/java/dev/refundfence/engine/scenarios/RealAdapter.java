@@ -10,6 +10,7 @@ import dev.refundfence.engine.DirectIntake;
 import dev.refundfence.engine.Engine;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.books.Payment;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.review.Resolutions;
 import dev.refundfence.engine.review.rules.Proposal;
 import dev.refundfence.engine.review.rules.ResolutionResult;
@@ -95,18 +96,18 @@ final class RealAdapter {
     }
 
     ReviewState look(long job) {
-        return resolutions.reviewState(new Subject.OfRefund(store.rows.key(job)));
+        return resolutions.reviewState(Scope.ALL, new Subject.OfRefund(store.rows.key(job)));
     }
 
     /** Ann proposes. */
     ResolutionResult propose(long job, Resolution resolution) {
         return resolutions.propose(
-                store.proposal(job, resolution, Proposal.Details.NONE), Resolutions.DecisionMode.SINGLE);
+                Scope.ALL, store.proposal(job, resolution, Proposal.Details.NONE), Resolutions.DecisionMode.SINGLE);
     }
 
     /** Bob approves what waits. */
     ResolutionResult approve(long job) {
         ReviewState seen = look(job);
-        return resolutions.approve(seen.proposal(), seen.effect(), "bob", Resolutions.DecisionMode.SINGLE);
+        return resolutions.approve(Scope.ALL, seen.proposal(), seen.effect(), "bob", Resolutions.DecisionMode.SINGLE);
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.books.Payment;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.review.Resolutions;
 import dev.refundfence.engine.review.rules.Proposal.Details;
 import dev.refundfence.engine.review.rules.ResolutionResult;
@@ -154,6 +155,7 @@ class RefundedInDashboardTest extends ReadablePayment {
                         + job);
 
         assertThat(books.resolutions.propose(
+                        Scope.ALL,
                         store.proposal(job, Resolution.CONFIRM_SUCCEEDED, Details.forConfirmSucceeded("other", null)),
                         Resolutions.DecisionMode.SINGLE))
                 .isInstanceOf(ResolutionResult.AwaitingApproval.class);

@@ -7,6 +7,7 @@ import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.books.Origin;
 import dev.refundfence.engine.books.rules.Backoff;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.review.Resolutions;
 import dev.refundfence.engine.review.rules.Proposal;
 import dev.refundfence.engine.review.rules.ResolutionResult;
@@ -90,7 +91,7 @@ class WaitingRefundsTest extends ReadablePayment {
         lastRefundComesBack();
         assertThat(state(job)).isEqualTo("manual_review");
 
-        books.resolutions.reject(proposal, "it came back", "bob");
+        books.resolutions.reject(Scope.ALL, proposal, "it came back", "bob");
         assertThat(turn(job)).isEqualTo("succeeded");
     }
 
@@ -287,7 +288,7 @@ class WaitingRefundsTest extends ReadablePayment {
 
         assertThat(store.cancel(store.rows.key(job))).isInstanceOf(CancellationResult.Cancelled.class);
 
-        assertThat(store.engine.workList.find(store.rows.key(job))).isNull();
+        assertThat(store.engine.workList.find(Scope.ALL, store.rows.key(job))).isNull();
         assertThat(state(kept)).isEqualTo("ready");
     }
 
@@ -295,7 +296,8 @@ class WaitingRefundsTest extends ReadablePayment {
     void refund_cannot_be_cancelled_if_manual_payout_may_have_happened() {
         long job = books.accept(3_000);
         putInReview(job);
-        books.resolutions.reject(propose(job, Resolution.PAID_ANOTHER_WAY, Proposal.Details.NONE), "unsure", "bob");
+        books.resolutions.reject(
+                Scope.ALL, propose(job, Resolution.PAID_ANOTHER_WAY, Proposal.Details.NONE), "unsure", "bob");
 
         assertThat(store.cancel(store.rows.key(job))).isInstanceOf(CancellationResult.InProgress.class);
     }
@@ -318,7 +320,7 @@ class WaitingRefundsTest extends ReadablePayment {
     private long propose(long job, Resolution resolution, Proposal.Details details) {
         var proposal = store.proposal(job, resolution, details);
         return ((ResolutionResult.AwaitingApproval)
-                        books.resolutions.propose(proposal, Resolutions.DecisionMode.SINGLE))
+                        books.resolutions.propose(Scope.ALL, proposal, Resolutions.DecisionMode.SINGLE))
                 .id();
     }
 

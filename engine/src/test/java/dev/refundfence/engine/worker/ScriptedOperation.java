@@ -6,6 +6,7 @@ import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.ResultCode;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.books.Origin;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.evidence.EvidenceInbox.InboxResult;
 import dev.refundfence.engine.intake.Canceller;
 import dev.refundfence.engine.model.CallOutcome;
@@ -149,7 +150,9 @@ record ScriptedOperation(ScriptSession session, ScriptedRefund refund, StoreFixt
     }
 
     private String version() {
-        return session.resolutions.reviewState(new Subject.OfRefund(refund.key)).version();
+        return session.resolutions
+                .reviewState(Scope.ALL, new Subject.OfRefund(refund.key))
+                .version();
     }
 
     /** Runs an operator's decision. If it needs a second approval, it is checked both when it is proposed and when it is approved. */
@@ -163,15 +166,17 @@ record ScriptedOperation(ScriptSession session, ScriptedRefund refund, StoreFixt
                 new Proposal.Justification("seen", "line " + UUID.randomUUID() + " of the script");
         String seen = resolving.version() == null ? version() : refund.versions.get(resolving.version());
         ResolutionResult result = session.resolutions.propose(
+                Scope.ALL,
                 new Proposal(new Subject.OfRefund(refund.key), seen, resolution, details, grounds, "ann"),
                 Resolutions.DecisionMode.SINGLE);
         if (result instanceof ResolutionResult.AwaitingApproval waiting) {
             String effect = store.engine
                     .reviews
-                    .proposals(List.of(waiting.id()))
+                    .proposals(Scope.ALL, List.of(waiting.id()))
                     .getFirst()
                     .effect();
-            result = session.resolutions.approve(waiting.id(), effect, "bob", Resolutions.DecisionMode.SINGLE);
+            result = session.resolutions.approve(
+                    Scope.ALL, waiting.id(), effect, "bob", Resolutions.DecisionMode.SINGLE);
         }
         if (!(result instanceof ResolutionResult.Rejected rejected)) {
             return ResultCode.of(result);

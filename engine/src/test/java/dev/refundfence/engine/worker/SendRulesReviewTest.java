@@ -8,6 +8,7 @@ import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.Reports;
 import dev.refundfence.engine.ResultCode;
 import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.intake.Canceller;
 import dev.refundfence.engine.review.Resolutions;
 import dev.refundfence.engine.review.rules.Proposal.Details;
@@ -91,7 +92,7 @@ class SendRulesReviewTest {
         reportFailed(dashboardRefund);
         assertThat(state()).isEqualTo(RefundState.MANUAL_REVIEW);
 
-        store.resolutions.reject(proposal, "the refund is owed", "bob");
+        store.resolutions.reject(Scope.ALL, proposal, "the refund is owed", "bob");
         assertSendBegins();
     }
 
@@ -163,7 +164,7 @@ class SendRulesReviewTest {
 
     private long propose(Resolution resolution) {
         ResolutionResult result = store.resolutions.propose(
-                store.proposal(job, resolution, Details.NONE), Resolutions.DecisionMode.SINGLE);
+                Scope.ALL, store.proposal(job, resolution, Details.NONE), Resolutions.DecisionMode.SINGLE);
         return switch (result) {
             case ResolutionResult.AwaitingApproval(long id) -> id;
             default -> throw new AssertionError(result);

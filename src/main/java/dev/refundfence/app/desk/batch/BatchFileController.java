@@ -19,7 +19,7 @@ import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.engine.batch.Batch;
 import dev.refundfence.engine.batch.BatchUploads.Uploaded;
 import dev.refundfence.engine.batch.Batches;
-import dev.refundfence.engine.db.VisibleCallers;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.worker.Providers;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.provider.ProviderGateway;
@@ -72,9 +72,8 @@ public class BatchFileController {
     @GetMapping("/desk/batches/new")
     @PreAuthorize("hasRole('VIEWER')")
     @CallerScoped
-    String form(Model model) {
-        model.addAttribute(
-                "callers", callers.stream().filter(VisibleCallers::isVisible).toList());
+    String form(Scope scope, Model model) {
+        model.addAttribute("callers", callers.stream().filter(scope::includes).toList());
         return "batch-upload";
     }
 
@@ -100,7 +99,7 @@ public class BatchFileController {
             };
         } catch (InvalidFileException rejected) {
             model.addAttribute("caller", caller).addAttribute(Notice.ATTRIBUTE, notice(rejected));
-            return form(model);
+            return form(user.scope(), model);
         }
     }
 
@@ -190,7 +189,7 @@ public class BatchFileController {
     @PreAuthorize("hasRole('VIEWER')")
     @CallerScoped
     void downloadResult(@RequestParam long id, CurrentUser user, HttpServletResponse response) throws IOException {
-        Batch batch = batches.find(id)
+        Batch batch = batches.find(user.scope(), id)
                 .filter(BatchFileService::areAllLinesChecked)
                 .orElseThrow(() -> DeskProblem.DESK_NOT_FOUND.exception("batch.no_result"));
         exports.export(

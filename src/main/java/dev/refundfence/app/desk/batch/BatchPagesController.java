@@ -21,6 +21,7 @@ import dev.refundfence.engine.batch.Batches.Actor;
 import dev.refundfence.engine.batch.Batches.CommandResult;
 import dev.refundfence.engine.batch.LineResult;
 import dev.refundfence.engine.batch.LineWarning;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.dispatch.ProviderControls;
 import dev.refundfence.engine.report.WorkList;
 import dev.refundfence.engine.types.BatchPauseReason;
@@ -85,8 +86,8 @@ class BatchPagesController {
     @GetMapping("/desk/batches")
     @PreAuthorize("hasRole('VIEWER')")
     @CallerScoped
-    String list(@RequestParam @Nullable Long before, Model model) {
-        List<Batch> page = batches.list(null, before, PAGE_SIZE);
+    String list(Scope scope, @RequestParam @Nullable Long before, Model model) {
+        List<Batch> page = batches.list(scope, null, before, PAGE_SIZE);
         model.addAttribute("batches", page)
                 .addAttribute("isFirst", before == null)
                 .addAttribute(
@@ -102,7 +103,7 @@ class BatchPagesController {
     @PreAuthorize("hasRole('VIEWER')")
     @CallerScoped
     ModelAndView show(@RequestParam long id, @RequestParam(defaultValue = "false") boolean still, CurrentUser user) {
-        Batch batch = findOrThrow(id);
+        Batch batch = findOrThrow(user.scope(), id);
         if (batch.digest() != null && batch.startedAt() == null) {
             return previewPage(reports.preview(id));
         }
@@ -126,7 +127,7 @@ class BatchPagesController {
     @CallerScoped
     ModelAndView refresh(
             @RequestParam long id, @RequestParam String seen, CurrentUser user, HttpServletResponse response) {
-        Batch batch = findOrThrow(id);
+        Batch batch = findOrThrow(user.scope(), id);
         if (!stateToken(batch).equals(seen)) {
             response.setHeader("HX-Refresh", "true");
         }
@@ -194,12 +195,13 @@ class BatchPagesController {
     @PreAuthorize("hasRole('VIEWER')")
     @CallerScoped
     String listLines(
+            Scope scope,
             @RequestParam long id,
             @RequestParam @Nullable LineVerdict verdict,
             @RequestParam @Nullable LineWarning warning,
             @RequestParam(defaultValue = "0") int after,
             Model model) {
-        Batch batch = findOrThrow(id);
+        Batch batch = findOrThrow(scope, id);
         List<LineResult> lines = readLines(id, verdict, warning, after);
         model.addAttribute("batch", batch)
                 .addAttribute("verdict", verdict)
@@ -227,8 +229,11 @@ class BatchPagesController {
     @PreAuthorize("hasRole('VIEWER')")
     @CallerScoped
     String confirmApproval(
-            @RequestParam long id, @RequestParam(defaultValue = "") Set<LineWarning> confirm, Model model) {
-        Batch batch = findOrThrow(id);
+            Scope scope,
+            @RequestParam long id,
+            @RequestParam(defaultValue = "") Set<LineWarning> confirm,
+            Model model) {
+        Batch batch = findOrThrow(scope, id);
         if (batch.state() != BatchState.CHECKED) {
             return redirectToBatch(id);
         }
@@ -251,7 +256,7 @@ class BatchPagesController {
             @RequestParam(defaultValue = "") Set<LineWarning> confirm,
             CurrentUser user,
             RedirectAttributes redirect) {
-        CommandResult result = batches.start(id, Actor.operator(user.name()), digest, confirm);
+        CommandResult result = batches.start(id, Actor.operator(user.scope(), user.name()), digest, confirm);
         return redirectWithNotice(id, result, message("batch.approved"), redirect);
     }
 
@@ -259,14 +264,14 @@ class BatchPagesController {
     @PreAuthorize("hasRole('VIEWER')")
     @CallerScoped
     ModelAndView confirmPause(@RequestParam long id, CurrentUser user) {
-        return progressPage("batch-pause", findOrThrow(id), user);
+        return progressPage("batch-pause", findOrThrow(user.scope(), id), user);
     }
 
     @PostMapping("/desk/batch/pause")
     @PreAuthorize("hasAnyRole('REVIEWER', 'APPROVER')")
     @CallerScoped
     String pause(@RequestParam long id, CurrentUser user, RedirectAttributes redirect) {
-        return redirectWithNotice(id, batches.pause(id, Actor.operator(user.name())), null, redirect);
+        return redirectWithNotice(id, batches.pause(id, Actor.operator(user.scope(), user.name())), null, redirect);
     }
 
     /**
@@ -277,12 +282,12 @@ class BatchPagesController {
     @PreAuthorize("hasAnyRole('REVIEWER', 'APPROVER')")
     @CallerScoped
     String resume(@RequestParam long id, @RequestParam Instant seen, CurrentUser user, RedirectAttributes redirect) {
-        Batch batch = findOrThrow(id);
+        Batch batch = findOrThrow(user.scope(), id);
         if (batch.pause() != null && !batch.changedAt().equals(seen)) {
             Notice.flashRejection(redirect, message("batch.paused_again"));
             return redirectToBatch(id);
         }
-        return redirectWithNotice(id, batches.resume(id, Actor.operator(user.name())), null, redirect);
+        return redirectWithNotice(id, batches.resume(id, Actor.operator(user.scope(), user.name())), null, redirect);
     }
 
     @PostMapping("/desk/batch/topped-up")
@@ -305,7 +310,7 @@ class BatchPagesController {
     @PreAuthorize("hasRole('REVIEWER')")
     @CallerScoped
     String checkAgain(@RequestParam long id, CurrentUser user, RedirectAttributes redirect) {
-        CommandResult result = batches.checkAgain(id, Actor.operator(user.name()));
+        CommandResult result = batches.checkAgain(id, Actor.operator(user.scope(), user.name()));
         return redirectWithNotice(
                 result instanceof CommandResult.Done done ? done.batch().id() : id, result, null, redirect);
     }
@@ -321,14 +326,14 @@ class BatchPagesController {
             CurrentUser user,
             RedirectAttributes redirect) {
         String how = ResolutionBody.requireText("reason", reason.strip());
-        return redirectWithNotice(id, batches.markHandled(id, user.name(), seen, how), null, redirect);
+        return redirectWithNotice(id, batches.markHandled(user.scope(), id, user.name(), seen, how), null, redirect);
     }
 
     @GetMapping("/desk/batch/cancel")
     @PreAuthorize("hasRole('VIEWER')")
     @CallerScoped
     ModelAndView confirmCancel(@RequestParam long id, CurrentUser user) {
-        return progressPage("batch-cancel", findOrThrow(id), user);
+        return progressPage("batch-cancel", findOrThrow(user.scope(), id), user);
     }
 
     /**
@@ -344,12 +349,13 @@ class BatchPagesController {
             @RequestParam String reason,
             CurrentUser user,
             RedirectAttributes redirect) {
-        if (!started && findOrThrow(id).startedAt() != null) {
+        if (!started && findOrThrow(user.scope(), id).startedAt() != null) {
             Notice.flashRejection(redirect, message("batch_cancel.started_meanwhile"));
             return "redirect:/desk/batch/cancel?id=" + id;
         }
         String why = ResolutionBody.requireText("reason", reason.strip());
-        return redirectWithNotice(id, batches.cancel(id, Actor.operator(user.name()), why), null, redirect);
+        return redirectWithNotice(
+                id, batches.cancel(id, Actor.operator(user.scope(), user.name()), why), null, redirect);
     }
 
     private static String redirectWithNotice(
@@ -367,7 +373,7 @@ class BatchPagesController {
         return "redirect:/desk/batch?id=" + id;
     }
 
-    private Batch findOrThrow(long id) {
-        return batches.find(id).orElseThrow(() -> DeskProblem.DESK_NOT_FOUND.exception("obstacle.not_found"));
+    private Batch findOrThrow(Scope scope, long id) {
+        return batches.find(scope, id).orElseThrow(() -> DeskProblem.DESK_NOT_FOUND.exception("obstacle.not_found"));
     }
 }

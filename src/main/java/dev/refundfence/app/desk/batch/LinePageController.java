@@ -15,6 +15,7 @@ import dev.refundfence.engine.batch.FoundLine;
 import dev.refundfence.engine.batch.LineSearch;
 import dev.refundfence.engine.batch.Withdrawals;
 import dev.refundfence.engine.books.Payments;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.refund.CancellationResult;
 import dev.refundfence.refund.RefundState;
 import java.util.Optional;
@@ -52,7 +53,7 @@ class LinePageController {
     @PreAuthorize("hasRole('VIEWER')")
     @CallerScoped
     ModelAndView show(@RequestParam long id, @RequestParam int line, CurrentUser user) {
-        FoundLine found = findOrThrow(id, line);
+        FoundLine found = findOrThrow(user.scope(), id, line);
         ModelAndView page = new ModelAndView("batch-line", "found", found);
         FoundLine.Refund refund = found.refund();
         if (refund == null) {
@@ -88,12 +89,12 @@ class LinePageController {
             @RequestParam String reason,
             CurrentUser user,
             RedirectAttributes redirect) {
-        FoundLine found = findOrThrow(id, line);
+        FoundLine found = findOrThrow(user.scope(), id, line);
         String why = ResolutionBody.requireText("reason", reason.strip());
         if (!found.hasOwnKey()) {
             throw DeskProblem.DESK_FORM.exception("line.no_own_key");
         }
-        CancellationResult answer = withdrawals.withdrawLine(id, line, user.name(), why);
+        CancellationResult answer = withdrawals.withdrawLine(user.scope(), id, line, user.name(), why);
         if (answer instanceof CancellationResult.Cancelled
                 || answer instanceof CancellationResult.CancelledBeforeRequest) {
             Notice.flashSuccess(redirect, message("line.was_withdrawn"));
@@ -105,8 +106,8 @@ class LinePageController {
         return "redirect:" + user.lineLink(found.position());
     }
 
-    private FoundLine findOrThrow(long id, int line) {
-        return lines.find(new FoundLine.Position(id, line))
+    private FoundLine findOrThrow(Scope scope, long id, int line) {
+        return lines.find(scope, new FoundLine.Position(id, line))
                 .orElseThrow(() -> DeskProblem.DESK_NOT_FOUND.exception("line.not_found"));
     }
 }

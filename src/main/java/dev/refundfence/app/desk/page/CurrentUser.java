@@ -2,9 +2,9 @@ package dev.refundfence.app.desk.page;
 
 import static dev.refundfence.app.desk.page.Messages.message;
 
-import dev.refundfence.app.operator.CallerAccessInterceptor;
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.batch.FoundLine;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.review.Reviews;
 import dev.refundfence.engine.review.Reviews.OpenReview;
 import java.math.BigDecimal;
@@ -29,9 +29,11 @@ import java.util.stream.Collectors;
  *
  * @param name the operator's name; empty before the login
  * @param roles the operator's current roles, which may have changed since the login
+ * @param inRecoveryMode whether recovery mode is on, in which nothing can be refunded or decided
  * @param now when the request arrived
  */
-public record CurrentUser(String name, List<String> roles, ZoneId zone, Instant now) {
+public record CurrentUser(
+        String name, List<String> roles, Scope scope, boolean inRecoveryMode, ZoneId zone, Instant now) {
 
     /** The name of the request attribute that holds the user. Templates see it as a variable. */
     public static final String ATTRIBUTE = "user";
@@ -51,11 +53,16 @@ public record CurrentUser(String name, List<String> roles, ZoneId zone, Instant 
 
     /** Whether the operator may see only some calling services' refunds. Pages about the whole installation are then closed to them. */
     public boolean isLimited() {
-        return CallerAccessInterceptor.isOperatorLimitedToSomeCallers();
+        return scope.isLimited();
     }
 
     public boolean hasRole(String role) {
         return roles.contains(role);
+    }
+
+    /** Whether to offer an action that needs this role, and that recovery mode would reject. */
+    public boolean canAct(String role) {
+        return hasRole(role) && !inRecoveryMode;
     }
 
     /**

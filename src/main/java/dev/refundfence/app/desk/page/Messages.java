@@ -1,6 +1,7 @@
 package dev.refundfence.app.desk.page;
 
 import java.time.format.DateTimeFormatter;
+import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -8,13 +9,14 @@ import org.springframework.context.support.DefaultMessageSourceResolvable;
 import org.springframework.context.support.ResourceBundleMessageSource;
 import org.springframework.web.util.HtmlUtils;
 
-/** The messages of {@code desk/messages*.properties}. The static methods use the language of the current request. Thread-safe. */
+/** The messages of {@code desk/messages}, which has one bundle for each area of the desk. The static methods use the language of the current request. Thread-safe. */
 public final class Messages extends ResourceBundleMessageSource {
 
+    public static final List<String> BUNDLES = List.of("common", "refund", "batch", "forms", "report");
     public static final Messages SOURCE = new Messages();
 
     private Messages() {
-        setBasename("desk.messages");
+        setBasenames(BUNDLES.stream().map(name -> "desk/messages/" + name).toArray(String[]::new));
         setDefaultEncoding("UTF-8");
         setFallbackToSystemLocale(false);
     }

@@ -5,6 +5,7 @@ import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.batch.LineSearch;
 import dev.refundfence.engine.batch.LineSearch.Origin;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.report.RefundDetails.Refund;
 import dev.refundfence.engine.review.Reviews.OpenReview;
 import java.util.List;
@@ -18,14 +19,18 @@ import org.jspecify.annotations.Nullable;
  */
 public record RefundNames(Map<RefundKey, Origin> origins) {
 
-    public static RefundNames ofRefunds(LineSearch lines, List<Refund> refunds) {
-        return new RefundNames(lines.origins(refunds.stream().map(Refund::key).toList()));
+    public static RefundNames ofRefunds(Scope scope, LineSearch lines, List<Refund> refunds) {
+        return new RefundNames(
+                lines.origins(scope, refunds.stream().map(Refund::key).toList()));
     }
 
-    public static RefundNames ofInboxEntries(LineSearch lines, List<OpenReview> items) {
-        return new RefundNames(lines.origins(items.stream()
-                .flatMap(item -> Stream.ofNullable(item.operationKey()).map(key -> refundKey(item.caller(), key)))
-                .toList()));
+    public static RefundNames ofInboxEntries(Scope scope, LineSearch lines, List<OpenReview> items) {
+        return new RefundNames(lines.origins(
+                scope,
+                items.stream()
+                        .flatMap(item ->
+                                Stream.ofNullable(item.operationKey()).map(key -> refundKey(item.caller(), key)))
+                        .toList()));
     }
 
     /** Null if there is no key, or the refund has neither an order number nor a customer. Lists then show the key. */

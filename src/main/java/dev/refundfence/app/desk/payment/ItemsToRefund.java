@@ -3,6 +3,7 @@ package dev.refundfence.app.desk.payment;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.books.Payments.StoredPayment;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.intake.RejectedRequests;
 import dev.refundfence.engine.intake.RejectedRequests.RejectedRequest;
 import dev.refundfence.engine.report.WorkList;
@@ -38,27 +39,27 @@ final class ItemsToRefund {
 
     /** Null unless {@code text} is the {@link UnpaidItem#text} of an item that is in the inbox, and is about this payment. */
     @Nullable
-    Item find(StoredPayment payment, String text) {
+    Item find(Scope scope, StoredPayment payment, String text) {
         UnpaidItem id = UnpaidItem.parse(text).orElse(null);
         if (id == null) {
             return null;
         }
         String paymentId = payment.payment().paymentId();
-        RejectedRequest request = rejected.find(payment.payment().caller(), id);
+        RejectedRequest request = rejected.find(scope, payment.payment().caller(), id);
         if (request != null) {
             return paymentId.equals(request.registeredPaymentId())
                     ? new Item(id, owedMinor(payment, request.amount()), id instanceof UnpaidItem.OfKey)
                     : null;
         }
         OpenReview entry = id instanceof UnpaidItem.OfKey
-                ? workList.find(new RefundKey(payment.payment().caller(), id.key()))
+                ? workList.find(scope, new RefundKey(payment.payment().caller(), id.key()))
                 : null;
         if (entry == null
                 || !OpenReview.FOLLOW_UPS.contains(entry.reason())
                 || !entry.paymentId().equals(paymentId)) {
             return null;
         }
-        ReviewState state = Objects.requireNonNull(resolutions.reviewState(entry.subject()));
+        ReviewState state = Objects.requireNonNull(resolutions.reviewState(scope, entry.subject()));
         long minor = RefundState.PAID_ANOTHER_WAY.word().equals(entry.state())
                 ? state.shortfallMinor()
                 : entry.amountMinor();

@@ -1,6 +1,5 @@
 package dev.refundfence.app.desk.payment;
 
-import dev.refundfence.app.desk.page.BarPart;
 import dev.refundfence.app.desk.page.CurrentUser;
 import dev.refundfence.app.desk.page.DeskProblem;
 import dev.refundfence.app.desk.page.ListFilters;
@@ -15,11 +14,9 @@ import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.core.Caller;
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.batch.LineSearch;
-import dev.refundfence.engine.books.Payments;
-import dev.refundfence.engine.books.Payments.StoredPayment;
 import dev.refundfence.engine.books.rules.PaymentBooks.OutflowEntry;
 import dev.refundfence.engine.db.PageCursor;
-import dev.refundfence.engine.db.VisibleCallers;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.intake.Registrations;
 import dev.refundfence.engine.intake.RejectedRequests;
 import dev.refundfence.engine.report.PaymentQueries;
@@ -34,14 +31,12 @@ import dev.refundfence.engine.review.rules.Subject;
 import dev.refundfence.engine.types.ProposalStatus;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.refund.RefundState;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -65,7 +60,7 @@ class PaymentController {
     private static final int PAGE_SIZE = 50;
 
     private final PaymentQueries payments;
-    private final Payments balances;
+    private final PaymentBar bar;
     private final RefundSearch refunds;
     private final LineSearch lines;
     private final RejectedRequests rejectedRequests;
@@ -77,7 +72,7 @@ class PaymentController {
 
     PaymentController(
             PaymentQueries payments,
-            Payments balances,
+            PaymentBar bar,
             RefundSearch refunds,
             LineSearch lines,
             RejectedRequests rejectedRequests,
@@ -91,7 +86,7 @@ class PaymentController {
         this.resolutions = resolutions;
         this.service = service;
         this.payments = payments;
-        this.balances = balances;
+        this.bar = bar;
         this.refunds = refunds;
         this.lines = lines;
         this.rejectedRequests = rejectedRequests;
@@ -135,7 +130,11 @@ class PaymentController {
         String currency = detailsOrThrow(payment).stored().payment().captured().currency();
         try {
             ReviewService.Outcome outcome = form.asAnnounced(service)
-                    .applyOrPropose(payment, form.toResolutionBody(currency).requireKnownCaller(callers), user.name());
+                    .applyOrPropose(
+                            user.scope(),
+                            payment,
+                            form.toResolutionBody(currency).requireKnownCaller(callers),
+                            user.name());
             LOG.info("Resolution {} about payment {}/{}: {}", outcome.id(), caller, id, outcome.status());
             DecisionForm.flashSaved(redirect, outcome);
             return new ModelAndView("redirect:" + user.paymentLink(caller, id));
@@ -153,21 +152,22 @@ class PaymentController {
             CurrentUser user) {
         // The version is read before the details. If the payment changes in between, the form carries the older version
         // and is rejected, so nobody decides on facts that the page did not show.
-        ReviewState reviewState = resolutions.reviewState(payment);
+        ReviewState reviewState = resolutions.reviewState(user.scope(), payment);
         if (reviewState == null) {
             throw notFound();
         }
         // Lines before refunds, so that a line that becomes a refund in between is not missing from both.
-        LineSearch.Matches batchLines = lines.ofPayment(payment.caller(), payment.paymentId());
+        LineSearch.Matches batchLines = lines.ofPayment(user.scope(), payment.caller(), payment.paymentId());
         PaymentQueries.Details details = detailsOrThrow(payment);
         List<RejectedRequests.RejectedRequest> rejections = rejectedRequests.ofPayment(
+                user.scope(),
                 payment.caller().value(),
                 Stream.concat(
                                 Stream.of(details.stored().payment().paymentId()),
                                 Stream.ofNullable(details.stored().secondId()))
                         .toList());
-        RefundSearch.Page ours =
-                refunds.page(RefundFilter.ofPayment(payment.caller(), payment.paymentId()), after, PAGE_SIZE);
+        RefundSearch.Page ours = refunds.page(
+                user.scope(), RefundFilter.ofPayment(payment.caller(), payment.paymentId()), after, PAGE_SIZE);
         List<RefundDetails.Refund> listed = ours.items().stream()
                 .map(RefundQueries.RefundWithExtras::refund)
                 .toList();
@@ -181,7 +181,7 @@ class PaymentController {
                 .map(proposal -> ProposalView.of(proposal, reviewState))
                 .findAny()
                 .orElse(null);
-        ItemsToRefund.Item item = items.find(details.stored(), itemText);
+        ItemsToRefund.Item item = items.find(user.scope(), details.stored(), itemText);
         boolean isItemGone = item == null && !itemText.isEmpty();
         long formMinor = item != null
                 ? item.owedMinor()
@@ -192,7 +192,7 @@ class PaymentController {
                 .addObject("isItemGone", isItemGone)
                 .addObject("details", details)
                 .addObject("stored", details.stored())
-                .addObject("parts", barParts(details.stored(), reviewState))
+                .addObject("parts", bar.parts(details.stored(), reviewState))
                 .addObject(
                         "canLookUp",
                         !details.stored().payment().isMovedAway()
@@ -213,13 +213,13 @@ class PaymentController {
                 .addObject("standing", reviewState)
                 .addObject("outflows", outflowsToShow(reviewState))
                 .addObject("cases", cases)
-                .addObject("otherCallers", otherCallers(payment.caller()))
+                .addObject("otherCallers", otherCallers(user.scope(), payment.caller()))
                 .addObject("movedTo", movedTo(details))
                 .addObject("decisions", Timeline.decisions(details.resolutions()))
                 .addObject("proposed", proposed)
                 .addObject("form", form.withChoiceClearedIfOutdated(reviewState))
                 .addObject("refunds", listed)
-                .addObject("names", RefundNames.ofRefunds(lines, listed))
+                .addObject("names", RefundNames.ofRefunds(user.scope(), lines, listed))
                 .addObject(
                         "lines",
                         batchLines.lines().stream()
@@ -256,9 +256,9 @@ class PaymentController {
     }
 
     /** The callers to which this operator may move the payment. */
-    private List<String> otherCallers(Caller owner) {
+    private List<String> otherCallers(Scope scope, Caller owner) {
         return callers.stream()
-                .filter(caller -> !caller.equals(owner.value()) && VisibleCallers.isVisible(caller))
+                .filter(caller -> !caller.equals(owner.value()) && scope.includes(caller))
                 .sorted()
                 .toList();
     }
@@ -289,52 +289,6 @@ class PaymentController {
 
     private static ProblemException notFound() {
         return DeskProblem.DESK_NOT_FOUND.exception("payment.not_found");
-    }
-
-    private List<BarPart> barParts(StoredPayment stored, ReviewState reviewState) {
-        Map<String, Long> external =
-                balances
-                        .externalMoney(
-                                stored.payment().caller(), stored.payment().paymentId(), Integer.MAX_VALUE)
-                        .stream()
-                        .filter(entry -> entry.outflow().lowersBalance())
-                        .collect(Collectors.toMap(
-                                entry -> entry.outflow().kind().word(), OutflowEntry::countedMinor, Long::sum));
-        // refundedMinor includes refunds that another system made, if the calling service told us of them with an
-        // operation key. The bar shows those under "by others", not among our refunds.
-        long declaredMinor = reviewState.outflows().stream()
-                .filter(entry -> entry.operationKey() != null)
-                .map(OutflowEntry::outflow)
-                .filter(outflow -> outflow.isHistory() && outflow.lowersBalance())
-                .mapToLong(outflow -> Objects.requireNonNull(outflow.amount()).minor())
-                .sum();
-        double minorPerPercent = (stored.payment().captured().minor() + stored.excessMinor()) / 100.0;
-        List<BarPart> parts = new ArrayList<>();
-        addBarPart(parts, "common.given_back", "ours", stored.refundedMinor() - declaredMinor, minorPerPercent);
-        addBarPart(parts, "payment.on_its_way", "open", stored.reservedMinor(), minorPerPercent);
-        addBarPart(
-                parts,
-                "payment.by_others",
-                "others",
-                external.getOrDefault("refund", 0L) + declaredMinor,
-                minorPerPercent);
-        if (external.containsKey("transfer")) {
-            addBarPart(parts, "payment.transferred", "transfer", external.get("transfer"), minorPerPercent);
-        }
-        if (external.containsKey("dispute")) {
-            addBarPart(parts, "payment.lost", "lost", external.get("dispute"), minorPerPercent);
-        }
-        if (external.containsKey("unexplained")) {
-            addBarPart(parts, "payment.unexplained", "others", external.get("unexplained"), minorPerPercent);
-        }
-        addBarPart(parts, "payment.left", "left", stored.refundableMinor(), minorPerPercent);
-        return parts;
-    }
-
-    private static void addBarPart(
-            List<BarPart> parts, String label, String style, long minor, double minorPerPercent) {
-        parts.add(new BarPart(
-                label, style, minor, parts.stream().mapToDouble(BarPart::width).sum(), minor / minorPerPercent));
     }
 
     /** The sum of the open disputes, capped at the captured amount. An unknown or foreign-currency amount counts as the whole payment. */

@@ -12,7 +12,7 @@ import dev.refundfence.app.operator.CallerScoped;
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.engine.books.Payment;
 import dev.refundfence.engine.books.Payments.StoredPayment;
-import dev.refundfence.engine.db.VisibleCallers;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.intake.RegistrationResult;
 import dev.refundfence.engine.intake.Registrations;
 import dev.refundfence.engine.worker.Providers;
@@ -75,8 +75,8 @@ class PaymentLookupController {
     @GetMapping(PATH)
     @PreAuthorize("hasRole('VIEWER')")
     @CallerScoped
-    String form(@RequestParam(defaultValue = "") String id, Model model) {
-        return show(new Form("", id, "", "", ""), model);
+    String form(Scope scope, @RequestParam(defaultValue = "") String id, Model model) {
+        return show(scope, new Form("", id, "", "", ""), model);
     }
 
     @PostMapping(PATH)
@@ -85,11 +85,11 @@ class PaymentLookupController {
     String lookUp(Form form, CurrentUser user, Model model, RedirectAttributes redirect) {
 
         if (!properties.callers().containsKey(form.caller()) || !registrations.canLookUp(form.provider())) {
-            return showFormWithRejection(form, Message.of(message("lookup.choose")), model);
+            return showFormWithRejection(user.scope(), form, Message.of(message("lookup.choose")), model);
         }
         RegistrationResult answer = switch (form.parse()) {
             case PaymentRequestValidator.Parsed(ValidPaymentRequest request) ->
-                registrations.lookUpAndRegister(request, user.name());
+                registrations.lookUpAndRegister(user.scope(), request, user.name());
             case PaymentRequestValidator.Rejected(RejectionCode code, String message) ->
                 new RegistrationResult.Rejected(code, message);
         };
@@ -99,7 +99,8 @@ class PaymentLookupController {
             case RegistrationResult.AlreadyRegistered(StoredPayment stored) ->
                 redirectToPayment(stored.payment(), "lookup.known", user, redirect);
             case RegistrationResult.Rejected(RejectionCode code, String message) ->
-                showFormWithRejection(form, new Message(advice(code), Message.toSentence(message)), model);
+                showFormWithRejection(
+                        user.scope(), form, new Message(advice(code), Message.toSentence(message)), model);
         };
     }
 
@@ -116,12 +117,12 @@ class PaymentLookupController {
         return "redirect:" + user.paymentLink(caller, payment.paymentId());
     }
 
-    private String showFormWithRejection(Form form, Message why, Model model) {
+    private String showFormWithRejection(Scope scope, Form form, Message why, Model model) {
         model.addAttribute(Notice.ATTRIBUTE, Notice.rejection(why));
-        return show(form, model);
+        return show(scope, form, model);
     }
 
-    private String show(Form form, Model model) {
+    private String show(Scope scope, Form form, Model model) {
         Map<Boolean, List<String>> byLookupSupport =
                 providers.names().stream().sorted().collect(Collectors.partitioningBy(registrations::canLookUp));
         model.addAttribute("form", form)
@@ -131,7 +132,7 @@ class PaymentLookupController {
                 .addAttribute(
                         "callers",
                         properties.callers().keySet().stream()
-                                .filter(VisibleCallers::isVisible)
+                                .filter(scope::includes)
                                 .sorted()
                                 .toList());
         return "payment-lookup";

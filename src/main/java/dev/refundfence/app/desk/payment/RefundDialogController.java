@@ -15,6 +15,7 @@ import dev.refundfence.app.operator.RefundRequestService.RequestResult;
 import dev.refundfence.core.Caller;
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.books.Payments.StoredPayment;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.intake.RequestSource;
 import dev.refundfence.engine.report.RefundFilter;
 import dev.refundfence.engine.report.RefundQueries;
@@ -98,8 +99,9 @@ class RefundDialogController {
             return askForAmountAgain(page, amount, Message.of(wrong));
         }
         long seen = stored.refundableMinor();
-        String newest = newestOtherRefund(stored.payment().caller(), id, key);
+        String newest = newestOtherRefund(user.scope(), stored.payment().caller(), id, key);
         RequestResult result = service.preview(
+                user.scope(),
                 new OperatorRefund(caller, key, id, minor, currency, null, false, seen, null),
                 RequestSource.operator(user.name()));
         if (wasSentBefore(result)) {
@@ -149,15 +151,17 @@ class RefundDialogController {
                 + item.map(it -> user.refundItemLink(shown.caller(), shown.id(), it.text()))
                         .orElse(user.paymentLink(shown.caller(), shown.id()));
         // A dry run first, because a stored rejection would show as a failed refund beside the one of the first tab.
-        RequestResult result = service.preview(refund, new RequestSource.Operator(user.name(), madeFrom, false));
+        RequestResult result =
+                service.preview(user.scope(), refund, new RequestSource.Operator(user.name(), madeFrom, false));
         if (result.status().equals("accepted")) {
             // The balance alone would miss a waiting 20.00 that was withdrawn and made anew in another tab.
-            if (!newestOtherRefund(new Caller(shown.caller()), shown.id(), shown.key())
+            if (!newestOtherRefund(user.scope(), new Caller(shown.caller()), shown.id(), shown.key())
                     .equals(shown.newest())) {
                 Notice.flashRejection(redirect, message("request.balance_changed"));
                 return backToPayment;
             }
-            result = service.request(refund, new RequestSource.Operator(user.name(), madeFrom, !shown.alone()));
+            result = service.request(
+                    user.scope(), refund, new RequestSource.Operator(user.name(), madeFrom, !shown.alone()));
         }
         if (wasSentBefore(result)) {
             return redirectToEarlierRefund(result, user, redirect);
@@ -173,8 +177,8 @@ class RefundDialogController {
         return "redirect:" + user.refundLink(result.caller(), result.operationKey());
     }
 
-    private String newestOtherRefund(Caller caller, String paymentId, String ownKey) {
-        return search.page(RefundFilter.ofPayment(caller, paymentId), null, 2).items().stream()
+    private String newestOtherRefund(Scope scope, Caller caller, String paymentId, String ownKey) {
+        return search.page(scope, RefundFilter.ofPayment(caller, paymentId), null, 2).items().stream()
                 .map(item -> item.refund().operationKey())
                 .filter(key -> !key.equals(ownKey))
                 .findFirst()

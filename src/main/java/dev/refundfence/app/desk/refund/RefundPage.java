@@ -42,10 +42,14 @@ public final class RefundPage {
         return new ModelAndView("refund")
                 .addObject("view", view)
                 .addObject("summary", RefundSummary.of(view, user))
-                .addObject("origin", lines.origins(List.of(key)).get(key))
+                .addObject("origin", lines.origins(user.scope(), List.of(key)).get(key))
                 .addObject(
                         "waitingLines",
-                        lines.ofPayment(key.caller(), view.refund().paymentId()).waiting())
+                        lines.ofPayment(
+                                        user.scope(),
+                                        key.caller(),
+                                        view.refund().paymentId())
+                                .waiting())
                 .addObject("choices", RefundChoices.of(view, user))
                 .addObject("form", form)
                 .addObject("proposed", proposal == null ? null : ProposalView.of(proposal, view.standing()))

@@ -13,6 +13,7 @@ import dev.refundfence.engine.batch.Batches;
 import dev.refundfence.engine.books.Payment;
 import dev.refundfence.engine.books.Payments;
 import dev.refundfence.engine.db.OperatorActions;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.dispatch.ProviderControls;
 import dev.refundfence.engine.report.AuditLog;
 import dev.refundfence.engine.report.QueuePositions;
@@ -71,12 +72,12 @@ public final class RefundViewModels {
         RefundKey key = parseKey(caller, operationKey);
         // The version is read before the details. If the refund changes in between, a form carries the older version
         // and is rejected, so nobody decides on facts that the page did not show.
-        ReviewState reviewState = reviewState(key);
+        ReviewState reviewState = reviewState(user.scope(), key);
         RefundDetails details = refunds.details(key);
         if (details == null) {
             throw notFound();
         }
-        Background background = background(key);
+        Background background = background(user.scope(), key);
         RefundDetails.Refund refund = details.refund();
         List<Timeline.Event> others = Timeline.otherRefunds(
                 details,
@@ -88,22 +89,25 @@ public final class RefundViewModels {
                 details,
                 reviewState,
                 background,
-                workList.find(key),
+                workList.find(user.scope(), key),
                 controls.get(refund.provider()).sendsPaused(),
                 Optional.ofNullable(refund.batchId())
-                        .flatMap(batches::find)
+                        .flatMap(id -> batches.find(user.scope(), id))
                         .map(Batch::state)
                         .orElse(null),
                 queuePositions.find(refund),
-                findAll(reviewState.external().openRefunds().stream()
-                        .limit(RefundViewModel.MAX_LISTED)
-                        .map(open -> parseKey(caller, open))
-                        .toList()),
+                findAll(
+                        user.scope(),
+                        reviewState.external().openRefunds().stream()
+                                .limit(RefundViewModel.MAX_LISTED)
+                                .map(open -> parseKey(caller, open))
+                                .toList()),
                 Timeline.of(details, reviewState, background, others, user));
     }
 
-    private Background background(RefundKey key) {
-        RefundQueries.RefundWithExtras found = Objects.requireNonNull(refunds.find(key), "refunds are never deleted");
+    private Background background(Scope scope, RefundKey key) {
+        RefundQueries.RefundWithExtras found =
+                Objects.requireNonNull(refunds.find(scope, key), "refunds are never deleted");
         var handling = new AuditLog.Filter(
                 null,
                 OperatorActions.Kind.HANDLE_RETURN.word(),
@@ -124,8 +128,8 @@ public final class RefundViewModels {
                         .orElse(null));
     }
 
-    public ReviewState reviewState(RefundKey key) {
-        ReviewState reviewState = resolutions.reviewState(new Subject.OfRefund(key));
+    public ReviewState reviewState(Scope scope, RefundKey key) {
+        ReviewState reviewState = resolutions.reviewState(scope, new Subject.OfRefund(key));
         if (reviewState == null) {
             throw notFound();
         }
@@ -133,20 +137,20 @@ public final class RefundViewModels {
     }
 
     /** Reads only the refund's own row; null if there is no such refund. */
-    public RefundDetails.@Nullable Refund find(String caller, String operationKey) {
+    public RefundDetails.@Nullable Refund find(Scope scope, String caller, String operationKey) {
         return Caller.isValid(caller) && OperationKey.isValid(operationKey)
-                ? Optional.ofNullable(refunds.find(parseKey(caller, operationKey)))
+                ? Optional.ofNullable(refunds.find(scope, parseKey(caller, operationKey)))
                         .map(RefundQueries.RefundWithExtras::refund)
                         .orElse(null)
                 : null;
     }
 
     /** As {@link #find}, with one statement. Leaves out the keys that name no refund. */
-    public List<RefundDetails.Refund> findAll(List<RefundKey> keys) {
+    public List<RefundDetails.Refund> findAll(Scope scope, List<RefundKey> keys) {
         if (keys.isEmpty()) {
             return List.of();
         }
-        return refunds.findAll(keys).values().stream()
+        return refunds.findAll(scope, keys).values().stream()
                 .map(RefundQueries.RefundWithExtras::refund)
                 .toList();
     }

@@ -173,17 +173,20 @@ public class FindController {
         RefundFilter filter = toRefundFilter(text, query, days);
         PageCursor after = given.after();
         // Read before the refunds, so that a request that is accepted in between is not missing from both.
-        List<RejectedRequest> rejections = text == null || after != null ? List.of() : rejected.search(text);
-        RefundSearch.Page page = search.page(filter, after, PAGE_SIZE);
+        List<RejectedRequest> rejections =
+                text == null || after != null ? List.of() : rejected.search(user.scope(), text);
+        RefundSearch.Page page = search.page(user.scope(), filter, after, PAGE_SIZE);
         PageCursor next = page.next();
-        List<StoredPayment> payments = text == null || after != null ? List.of() : search.paymentsMatchingText(text);
+        List<StoredPayment> payments =
+                text == null || after != null ? List.of() : search.paymentsMatchingText(user.scope(), text);
         // One extra payment shows whether there are more.
         List<FoundPayment> ofAmount =
-                after != null ? List.of() : search.paymentsOfAmount(filter, MAX_PAYMENTS_OF_AMOUNT + 1);
+                after != null ? List.of() : search.paymentsOfAmount(user.scope(), filter, MAX_PAYMENTS_OF_AMOUNT + 1);
         List<RefundDetails.Refund> refunds =
                 page.items().stream().map(RefundWithExtras::refund).toList();
-        LineSearch.Matches matches =
-                text == null || after != null ? LineSearch.Matches.NONE : lines.search(text, search.possibleIds(text));
+        LineSearch.Matches matches = text == null || after != null
+                ? LineSearch.Matches.NONE
+                : lines.search(user.scope(), text, search.possibleIds(text));
         List<FoundLine> otherLines = withoutListedRefunds(matches.lines(), refunds);
         boolean isOnlyText = given.with("zone", "").values().keySet().equals(Set.of("search"));
         // An amount does not identify an order, and 12800 can be both an order number and a price. So the operator
@@ -215,12 +218,12 @@ public class FindController {
                         !query.with("search", "").with("zone", "").values().isEmpty()
                                 && !periodLinks(user).containsValue(query.toUrl(PATH)))
                 .addAttribute("providers", providers.names())
-                .addAttribute("callers", search.callers())
+                .addAttribute("callers", search.callers(user.scope()))
                 .addAttribute("rejected", rejections)
                 .addAttribute("lines", otherLines)
                 .addAttribute("hasAllLines", matches.isComplete())
                 .addAttribute("refunds", refunds)
-                .addAttribute("names", RefundNames.ofRefunds(lines, refunds))
+                .addAttribute("names", RefundNames.ofRefunds(user.scope(), lines, refunds))
                 .addAttribute(
                         "reasons",
                         page.items().stream()
@@ -231,7 +234,8 @@ public class FindController {
                         "older", next == null ? null : query.withCursor(next).toUrl(PATH))
                 .addAttribute("searchedTo", next != null && page.items().size() < PAGE_SIZE ? next.sortTime() : null);
         if (after == null) {
-            model.addAttribute("totals", totalsByCurrency(search.sums(filter, given.get("sums") == null)));
+            model.addAttribute(
+                    "totals", totalsByCurrency(search.sums(user.scope(), filter, given.get("sums") == null)));
         }
         return new ModelAndView("find", model);
     }
@@ -304,7 +308,7 @@ public class FindController {
                 query.with("search", text == null ? "" : "hidden"),
                 response,
                 CSV_COLUMNS,
-                csv -> search.forEach(filter, found -> csv.row(csvCells(found, days.zone()))));
+                csv -> search.forEach(user.scope(), filter, found -> csv.row(csvCells(found, days.zone()))));
     }
 
     private static @Nullable Object[] csvCells(RefundWithExtras found, ZoneId zone) {

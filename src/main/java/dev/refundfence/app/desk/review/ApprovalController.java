@@ -63,8 +63,9 @@ class ApprovalController {
             Model model,
             RedirectAttributes redirect) {
         RefundKey refund = RefundViewModels.parseKey(caller, key);
-        HeldRefund waiting =
-                heldRefunds.find(List.of(refund)).stream().findAny().orElse(null);
+        HeldRefund waiting = heldRefunds.find(user.scope(), List.of(refund)).stream()
+                .findAny()
+                .orElse(null);
         if (waiting == null) {
             Notice.flashRejection(redirect, message("approvals.not_waiting"));
             return "redirect:" + user.refundLink(caller, key);
@@ -79,7 +80,7 @@ class ApprovalController {
         model.addAttribute("it", waiting)
                 .addAttribute("own", waiting.isRequestedBy(user))
                 .addAttribute("earlier", earlier)
-                .addAttribute("names", RefundNames.ofRefunds(lines, earlier));
+                .addAttribute("names", RefundNames.ofRefunds(user.scope(), lines, earlier));
         return "approval";
     }
 
@@ -88,7 +89,11 @@ class ApprovalController {
     @CallerScoped
     String approve(HttpServletRequest form, CurrentUser user, RedirectAttributes redirect) {
         return decideSelected(
-                form, true, user, redirect, seen -> reviewService.approve(seen.proposal(), seen.effect(), user.name()));
+                form,
+                true,
+                user,
+                redirect,
+                seen -> reviewService.approve(user.scope(), seen.proposal(), seen.effect(), user.name()));
     }
 
     @PostMapping("/desk/approvals/reject")
@@ -100,7 +105,7 @@ class ApprovalController {
                 false,
                 user,
                 redirect,
-                seen -> reviewService.reject(seen.proposal(), reason.strip(), user.name()));
+                seen -> reviewService.reject(user.scope(), seen.proposal(), reason.strip(), user.name()));
     }
 
     /** Approves or rejects the selected refunds. Each is decided by itself, so one rejection does not stop the others. */

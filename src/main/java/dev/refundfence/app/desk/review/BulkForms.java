@@ -15,6 +15,7 @@ import dev.refundfence.engine.batch.LineSearch;
 import dev.refundfence.engine.books.outbox.UndeliveredEvents;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.PaymentBooks.OutflowEntry;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.evidence.WebhookInbox;
 import dev.refundfence.engine.report.RefundDetails.Refund;
 import dev.refundfence.engine.report.WorkList;
@@ -200,8 +201,8 @@ public final class BulkForms {
     }
 
     private List<Row> followUpRows(String cause, CurrentUser user) {
-        List<OpenReview> items = inboxEntries(cause);
-        RefundNames names = RefundNames.ofInboxEntries(lines, items);
+        List<OpenReview> items = inboxEntries(user.scope(), cause);
+        RefundNames names = RefundNames.ofInboxEntries(user.scope(), lines, items);
         Set<Long> possiblySettled = workList.possiblySettled(items);
         return items.stream()
                 .map(item -> {
@@ -233,16 +234,17 @@ public final class BulkForms {
         if (!canBeDecidedInBulk(cause)) {
             throw new ProblemException(RequestProblem.NOT_FOUND, "these items cannot be decided in bulk");
         }
-        Map<Subject, ReviewState> reviewStates = service.reviewStates(inboxEntries(cause, batch));
+        Map<Subject, ReviewState> reviewStates =
+                service.reviewStates(user.scope(), inboxEntries(user.scope(), cause, batch));
         // The inbox entries are read a second time, after the refunds' versions. If a refund changes in between, its
         // row carries the older version and the decision is rejected, so nobody decides on facts that the page did not
         // show.
-        List<OpenReview> items = inboxEntries(cause, batch).stream()
+        List<OpenReview> items = inboxEntries(user.scope(), cause, batch).stream()
                 .filter(item -> reviewStates.containsKey(item.subject()))
                 .toList();
-        RefundNames names = RefundNames.ofInboxEntries(lines, items);
+        RefundNames names = RefundNames.ofInboxEntries(user.scope(), lines, items);
         boolean isAboutExternalMoney = isOffered(Resolution.ALREADY_PAID, cause);
-        Map<Subject, String> details = pendingReasons(items);
+        Map<Subject, String> details = pendingReasons(user.scope(), items);
         List<Row> rows = new ArrayList<>();
         Set<Resolution> offered = EnumSet.noneOf(Resolution.class);
         for (OpenReview item : items) {
@@ -313,12 +315,12 @@ public final class BulkForms {
         return List.of(booking, payout.hasProviderRefundId() ? payout.reference() + " · " + status : status);
     }
 
-    private Map<Subject, String> pendingReasons(List<OpenReview> items) {
+    private Map<Subject, String> pendingReasons(Scope scope, List<OpenReview> items) {
         List<RefundKey> keys = items.stream()
                 .map(item -> RefundViewModels.parseKey(item.caller(), Objects.requireNonNull(item.operationKey())))
                 .toList();
         Map<Subject, String> reasons = new HashMap<>();
-        for (Refund refund : views.findAll(keys)) {
+        for (Refund refund : views.findAll(scope, keys)) {
             reasons.put(new Subject.OfRefund(refund.key()), Objects.requireNonNullElse(refund.pendingReason(), ""));
         }
         return reasons;
@@ -361,11 +363,11 @@ public final class BulkForms {
 
     private List<Row> awaitingApprovalRows(CurrentUser user) {
         Map<Long, OpenReview> items = new HashMap<>();
-        inboxEntries(OpenReview.PROPOSED).forEach(item -> items.put(item.awaitingApproval(), item));
-        Map<Subject, ReviewState> reviewStates = service.reviewStates(List.copyOf(items.values()));
-        RefundNames names = RefundNames.ofInboxEntries(lines, List.copyOf(items.values()));
+        inboxEntries(user.scope(), OpenReview.PROPOSED).forEach(item -> items.put(item.awaitingApproval(), item));
+        Map<Subject, ReviewState> reviewStates = service.reviewStates(user.scope(), List.copyOf(items.values()));
+        RefundNames names = RefundNames.ofInboxEntries(user.scope(), lines, List.copyOf(items.values()));
         List<Row> rows = new ArrayList<>();
-        for (ProposalSummary proposal : reviews.proposals(List.copyOf(items.keySet()))) {
+        for (ProposalSummary proposal : reviews.proposals(user.scope(), List.copyOf(items.keySet()))) {
             Resolution resolution = LowerCaseEnum.parse(Resolution.class, proposal.resolution());
             OpenReview item = Objects.requireNonNull(items.get(proposal.id()));
             ReviewState state = reviewStates.get(item.subject());
@@ -474,12 +476,12 @@ public final class BulkForms {
         };
     }
 
-    private List<OpenReview> inboxEntries(String cause) {
-        return workList.page(cause, WorkList.SortOrder.AGE, 0, MAX_ROWS);
+    private List<OpenReview> inboxEntries(Scope scope, String cause) {
+        return workList.page(scope, cause, WorkList.SortOrder.AGE, 0, MAX_ROWS);
     }
 
-    private List<OpenReview> inboxEntries(String cause, @Nullable Long batch) {
-        return batch == null ? inboxEntries(cause) : workList.reviewsOfBatch(batch, cause, MAX_ROWS);
+    private List<OpenReview> inboxEntries(Scope scope, String cause, @Nullable Long batch) {
+        return batch == null ? inboxEntries(scope, cause) : workList.reviewsOfBatch(scope, batch, cause, MAX_ROWS);
     }
 
     private static Row row(String value, OpenReview item, RefundNames names, String detail, CurrentUser user) {

@@ -21,6 +21,7 @@ import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.books.outbox.UndeliveredEvents;
 import dev.refundfence.engine.books.rules.PaymentBooks.OutflowEntry;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.report.RefundDetails.Refund;
 import dev.refundfence.engine.report.WorkList;
 import dev.refundfence.engine.review.Reviews;
@@ -174,9 +175,11 @@ class DecideTogetherController {
             }
             ResolutionBody.requireText("evidence", form.evidence());
             ResolutionBody.requireText("reason", form.reason());
-            return resultsPageWithSummary(refunds.stream()
-                    .map(refund -> decideOne(refund, form, user))
-                    .toList());
+            return resultsPageWithSummary(
+                    user.scope(),
+                    refunds.stream()
+                            .map(refund -> decideOne(refund, form, user))
+                            .toList());
         });
     }
 
@@ -186,9 +189,9 @@ class DecideTogetherController {
             Subject subject = new Subject.OfRefund(key);
             String version = refund.group(3);
             ResolutionBody body = form.resolution().equals(Resolution.CONFIRM_SUCCEEDED.word())
-                    ? bookingOf(service.reviewStateOrThrow(subject), version, form)
+                    ? bookingOf(service.reviewStateOrThrow(user.scope(), subject), version, form)
                     : ResolutionBody.withoutDetails(form.resolution(), version, form.evidence(), form.reason());
-            return service.applyOrPropose(subject, body, user.name());
+            return service.applyOrPropose(user.scope(), subject, body, user.name());
         });
     }
 
@@ -226,15 +229,21 @@ class DecideTogetherController {
             Map<Long, String> effects = new HashMap<>();
             form.parseSelected(PROPOSAL_ID_AND_EFFECT)
                     .forEach(value -> effects.put(Long.valueOf(value.group(1)), value.group(2)));
-            return resultsPageWithSummary(reviews.proposals(List.copyOf(effects.keySet())).stream()
-                    .map(proposal -> tryDecision(
-                            proposal.caller(),
-                            Objects.requireNonNullElse(
-                                    proposal.operationKey(),
-                                    message("common.about_payment", String.valueOf(proposal.paymentId()))),
-                            user,
-                            () -> service.approve(proposal.id(), effects.getOrDefault(proposal.id(), ""), user.name())))
-                    .toList());
+            return resultsPageWithSummary(
+                    user.scope(),
+                    reviews.proposals(user.scope(), List.copyOf(effects.keySet())).stream()
+                            .map(proposal -> tryDecision(
+                                    proposal.caller(),
+                                    Objects.requireNonNullElse(
+                                            proposal.operationKey(),
+                                            message("common.about_payment", String.valueOf(proposal.paymentId()))),
+                                    user,
+                                    () -> service.approve(
+                                            user.scope(),
+                                            proposal.id(),
+                                            effects.getOrDefault(proposal.id(), ""),
+                                            user.name())))
+                            .toList());
         });
     }
 
@@ -252,7 +261,7 @@ class DecideTogetherController {
             int done = switch (cause) {
                 case String word
                 when OpenReview.FOLLOW_UPS.contains(word) ->
-                    workList.markHandled(selectedIds(form), user.name(), reason);
+                    workList.markHandled(user.scope(), selectedIds(form), user.name(), reason);
                 case BulkForms.UNMATCHED_REPORTS -> reviews.dismissOrphans(selectedIds(form), user.name(), reason);
                 default ->
                     events.retryUndeliverable(
@@ -296,31 +305,36 @@ class DecideTogetherController {
     @PostMapping("/desk/many/results")
     @PreAuthorize("hasRole('VIEWER')")
     @CallerScoped
-    ModelAndView refreshResults(@RequestParam(name = "refund", required = false) @Nullable List<String> refunds) {
-        return resultsPage(Stream.ofNullable(refunds)
-                .flatMap(List::stream)
-                .limit(BulkForms.MAX_ROWS)
-                .map(refund -> (refund + "/").split("/", -1))
-                .filter(parts -> Caller.isValid(parts[0]) && OperationKey.isValid(parts[1]))
-                .map(parts -> new Result(parts[0], parts[1], true, false, Message.of("")))
-                .toList());
+    ModelAndView refreshResults(
+            Scope scope, @RequestParam(name = "refund", required = false) @Nullable List<String> refunds) {
+        return resultsPage(
+                scope,
+                Stream.ofNullable(refunds)
+                        .flatMap(List::stream)
+                        .limit(BulkForms.MAX_ROWS)
+                        .map(refund -> (refund + "/").split("/", -1))
+                        .filter(parts -> Caller.isValid(parts[0]) && OperationKey.isValid(parts[1]))
+                        .map(parts -> new Result(parts[0], parts[1], true, false, Message.of("")))
+                        .toList());
     }
 
-    private ModelAndView resultsPageWithSummary(List<Result> results) {
+    private ModelAndView resultsPageWithSummary(Scope scope, List<Result> results) {
         long rejected = results.stream().filter(result -> !result.saved()).count();
         String text = Messages.joinSentences(
                 message("many.saved", results.size() - rejected, results.size()),
                 results.stream().anyMatch(Result::awaitsApproval) ? message("many.ask_colleague") : "",
                 rejected == 0 ? "" : message("many.others_first"));
-        return resultsPage(results).addObject(Notice.ATTRIBUTE, new Notice(rejected == 0, text));
+        return resultsPage(scope, results).addObject(Notice.ATTRIBUTE, new Notice(rejected == 0, text));
     }
 
-    private ModelAndView resultsPage(List<Result> results) {
+    private ModelAndView resultsPage(Scope scope, List<Result> results) {
         Map<List<String>, Refund> refunds = views
-                .findAll(results.stream()
-                        .filter(result -> Caller.isValid(result.caller()) && OperationKey.isValid(result.key()))
-                        .map(result -> RefundViewModels.parseKey(result.caller(), result.key()))
-                        .toList())
+                .findAll(
+                        scope,
+                        results.stream()
+                                .filter(result -> Caller.isValid(result.caller()) && OperationKey.isValid(result.key()))
+                                .map(result -> RefundViewModels.parseKey(result.caller(), result.key()))
+                                .toList())
                 .stream()
                 .collect(Collectors.toMap(refund -> List.of(refund.caller(), refund.operationKey()), refund -> refund));
         List<ResultRow> lines = results.stream()

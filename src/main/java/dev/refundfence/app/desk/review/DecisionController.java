@@ -60,13 +60,14 @@ class DecisionController {
         String caller = fields.getOrDefault("caller", "");
         String key = fields.getOrDefault("key", "");
         DecisionForm form = DecisionForm.of(fields);
-        Refund refund = views.find(caller, key);
+        Refund refund = views.find(user.scope(), caller, key);
         if (refund == null) {
             throw RefundViewModels.notFound();
         }
         try {
             ReviewService.Outcome outcome = form.asAnnounced(service)
                     .applyOrPropose(
+                            user.scope(),
                             new Subject.OfRefund(RefundViewModels.parseKey(caller, key)),
                             form.toResolutionBody(refund.currency()),
                             user.name());
@@ -94,7 +95,7 @@ class DecisionController {
             @RequestParam @Nullable Instant seen,
             CurrentUser user,
             RedirectAttributes redirect) {
-        Runnable approve = () -> service.approve(id, effect, user.name());
+        Runnable approve = () -> service.approve(user.scope(), id, effect, user.name());
         boolean isDone = Notice.runAndFlashOutcome(
                 approve, message("decide.approved"), message("decide.not_approved"), user, redirect);
         return "redirect:" + LoginController.safeRedirectTarget(isDone || seen == null ? back : back + "&seen=" + seen);
@@ -109,7 +110,7 @@ class DecisionController {
             @RequestParam String back,
             CurrentUser user,
             RedirectAttributes redirect) {
-        Runnable reject = () -> service.reject(id, rejection.strip(), user.name());
+        Runnable reject = () -> service.reject(user.scope(), id, rejection.strip(), user.name());
         Notice.runAndFlashOutcome(reject, message("decide.rejected"), message("decide.not_rejected"), user, redirect);
         return "redirect:" + LoginController.safeRedirectTarget(back);
     }

@@ -3,6 +3,7 @@ package dev.refundfence.app.desk.review;
 import dev.refundfence.app.desk.page.CurrentUser;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.books.Payments.StoredPayment;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.report.RefundDetails;
 import dev.refundfence.engine.report.RefundQueries;
 import dev.refundfence.engine.review.Resolutions;
@@ -69,12 +70,12 @@ class HeldRefunds {
     }
 
     /** In the order of the keys. Leaves out the refunds that are not held for an approval. */
-    List<HeldRefund> find(List<RefundKey> keys) {
+    List<HeldRefund> find(Scope scope, List<RefundKey> keys) {
         // Read the proposals before the details that the page shows. If a refund changes in between, the form carries
         // the outdated effect and the approval is rejected, so nobody approves facts that the page did not show.
         Map<Subject, ReviewState> states = resolutions.reviewStates(
-                keys.stream().map(Subject.OfRefund::new).toList());
-        Map<RefundKey, RefundQueries.HeldForApproval> details = refunds.findHeldForApproval(keys);
+                scope, keys.stream().map(Subject.OfRefund::new).toList());
+        Map<RefundKey, RefundQueries.HeldForApproval> details = refunds.findHeldForApproval(scope, keys);
         List<HeldRefund> found = new ArrayList<>();
         for (RefundKey key : keys) {
             ReviewState state = states.get(new Subject.OfRefund(key));

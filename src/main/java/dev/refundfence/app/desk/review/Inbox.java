@@ -10,7 +10,7 @@ import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.core.Sha256;
 import dev.refundfence.engine.batch.Batch;
 import dev.refundfence.engine.batch.Batches;
-import dev.refundfence.engine.db.VisibleCallers;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.dispatch.LowBalances.LowBalance;
 import dev.refundfence.engine.dispatch.StallCause;
 import dev.refundfence.engine.intake.RejectedRequests;
@@ -105,16 +105,16 @@ class Inbox implements InboxGauge.Source {
         }
     }
 
-    /** What this thread's operator may see, in that operator's language. */
-    Summary read() {
+    /** What an operator with this scope may see, in the language of the current request. */
+    Summary read(Scope scope) {
         List<Task> tasks = new ArrayList<>();
-        batches.listPausedOrAwaitingApproval(MAX_BATCHES)
+        batches.listPausedOrAwaitingApproval(scope, MAX_BATCHES)
                 .forEach(batch -> tasks.add(batch.pause() == null ? awaitingApproval(batch) : paused(batch)));
-        batches.listWithUnhandledLines(MAX_BATCHES).forEach(batch -> tasks.add(unpaid(batch)));
-        rejected.groups().forEach(group -> tasks.add(rejectedRequests(group)));
+        batches.listWithUnhandledLines(scope, MAX_BATCHES).forEach(batch -> tasks.add(unpaid(batch)));
+        rejected.groups(scope).forEach(group -> tasks.add(rejectedRequests(group)));
         // The rest concerns all callers, so an operator who is limited to some gets none of it.
-        if (VisibleCallers.current() != null) {
-            return new Summary(workList.totals(), tasks, List.of());
+        if (scope.isLimited()) {
+            return new Summary(workList.totals(scope), tasks, List.of());
         }
         Recovery.Status recoveryStatus = recovery.lastStatus();
         if (recoveryStatus.isOn()) {
@@ -140,12 +140,12 @@ class Inbox implements InboxGauge.Source {
             String count = alerts.deadEvents() + (alerts.deadEvents() < WaitingRefunds.MAX_PER_GROUP ? "" : "+");
             tasks.add(several(BulkForms.UNDELIVERED_EVENTS, alerts.deadEvents(), message("inbox.to_deliver", count)));
         }
-        return new Summary(workList.totals(), tasks, alerts.lowBalances());
+        return new Summary(workList.totals(scope), tasks, alerts.lowBalances());
     }
 
     @Override
     public Map<String, Long> sizesByKind() {
-        Summary summary = read();
+        Summary summary = read(Scope.ALL);
         Map<String, Long> sizes = new HashMap<>();
         summary.totals().forEach(total -> sizes.merge(total.cause(), (long) total.count(), Long::sum));
         summary.tasks().forEach(task -> sizes.merge(task.kind(), task.size(), Long::sum));
@@ -167,8 +167,8 @@ class Inbox implements InboxGauge.Source {
      */
     Map<String, Long> sizesByIdentity() {
         Map<String, Long> sizes = new HashMap<>();
-        read().tasks().forEach(task -> sizes.put(hash(task.id()), task.size()));
-        for (OpenReview entry : workList.page(null, WorkList.SortOrder.AGE, 0, Integer.MAX_VALUE)) {
+        read(Scope.ALL).tasks().forEach(task -> sizes.put(hash(task.id()), task.size()));
+        for (OpenReview entry : workList.page(Scope.ALL, null, WorkList.SortOrder.AGE, 0, Integer.MAX_VALUE)) {
             String id = "%s %s %s %s %s %s"
                     .formatted(
                             entry.caller(),

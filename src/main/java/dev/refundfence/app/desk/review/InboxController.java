@@ -11,6 +11,7 @@ import dev.refundfence.app.desk.review.HeldRefunds.HeldRefund;
 import dev.refundfence.app.operator.CallerScoped;
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.batch.LineSearch;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.dispatch.LowBalances.LowBalance;
 import dev.refundfence.engine.refund.WaitingRefunds;
 import dev.refundfence.engine.report.DailyRefundTotals;
@@ -80,8 +81,8 @@ public class InboxController {
             @RequestParam(defaultValue = "0") int from,
             CurrentUser user,
             Model model) {
-        Inbox.Summary summary = inbox.read();
-        menuCount.remember(summary.count());
+        Inbox.Summary summary = inbox.read(user.scope());
+        menuCount.remember(user.scope(), summary.count());
         List<Total> totals = summary.totals();
         List<CauseGroup> groups = groupByCause(totals, user);
         List<Total> chosen = totals.stream()
@@ -89,7 +90,7 @@ public class InboxController {
                 .toList();
         int count = chosen.stream().mapToInt(Total::count).sum();
         int first = from < 0 || from >= count ? 0 : from;
-        List<OpenReview> items = workList.page(cause.isEmpty() ? null : cause, order, first, PAGE_SIZE);
+        List<OpenReview> items = workList.page(user.scope(), cause.isEmpty() ? null : cause, order, first, PAGE_SIZE);
         List<Long> proposals = items.stream()
                 .map(OpenReview::awaitingApproval)
                 .filter(Objects::nonNull)
@@ -98,10 +99,10 @@ public class InboxController {
                 .collect(Collectors.groupingBy(LowBalance::provider, TreeMap::new, Collectors.toList()));
 
         model.addAttribute("items", items)
-                .addAttribute("names", RefundNames.ofInboxEntries(lines, items))
+                .addAttribute("names", RefundNames.ofInboxEntries(user.scope(), lines, items))
                 .addAttribute(
                         "own",
-                        reviews.proposals(proposals).stream()
+                        reviews.proposals(user.scope(), proposals).stream()
                                 .filter(proposal -> proposal.proposedBy().equalsIgnoreCase(user.name()))
                                 .map(Reviews.ProposalSummary::id)
                                 .collect(Collectors.toSet()))
@@ -126,9 +127,11 @@ public class InboxController {
     }
 
     private void addApprovalForm(List<OpenReview> items, CurrentUser user, Model model) {
-        List<HeldRefund> waiting = heldRefunds.find(items.stream()
-                .map(item -> RefundViewModels.parseKey(item.caller(), Labels.itemName(item)))
-                .toList());
+        List<HeldRefund> waiting = heldRefunds.find(
+                user.scope(),
+                items.stream()
+                        .map(item -> RefundViewModels.parseKey(item.caller(), Labels.itemName(item)))
+                        .toList());
         List<HeldRefund> requestedByOthers =
                 waiting.stream().filter(refund -> !refund.isRequestedBy(user)).toList();
         List<HeldRefund> withoutWarning = requestedByOthers.stream()
@@ -148,9 +151,9 @@ public class InboxController {
     @GetMapping("/desk/news")
     @PreAuthorize("hasRole('VIEWER')")
     @CallerScoped
-    ModelAndView answerPoll(@RequestParam int seen) {
+    ModelAndView answerPoll(Scope scope, @RequestParam int seen) {
         return RefundPageController.changeNoticeOrNoContent(
-                inbox.read().version() != seen, message("inbox.changed"), "/desk");
+                inbox.read(scope).version() != seen, message("inbox.changed"), "/desk");
     }
 
     private static List<CauseGroup> groupByCause(List<Total> totals, CurrentUser user) {

@@ -5,14 +5,12 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.Ticker;
 import dev.refundfence.app.desk.page.CurrentUser;
 import dev.refundfence.app.desk.page.DeskRequests;
-import dev.refundfence.engine.db.VisibleCallers;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.sql.DatabaseFailedException;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.time.Duration;
-import java.util.Optional;
-import java.util.Set;
-import java.util.function.IntSupplier;
+import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,17 +32,17 @@ final class MenuCount implements HandlerInterceptor, WebMvcConfigurer {
 
     private static final Logger LOG = LoggerFactory.getLogger(MenuCount.class);
 
-    private final IntSupplier counter;
-    private final Cache<Optional<Set<String>>, Integer> countsByVisibleCallers;
+    private final ToIntFunction<Scope> counter;
+    private final Cache<Scope, Integer> countsByScope;
 
     @Autowired
     MenuCount(Inbox inbox) {
-        this(() -> inbox.read().count(), Ticker.systemTicker());
+        this(scope -> inbox.read(scope).count(), Ticker.systemTicker());
     }
 
-    MenuCount(IntSupplier counter, Ticker clock) {
+    MenuCount(ToIntFunction<Scope> counter, Ticker clock) {
         this.counter = counter;
-        this.countsByVisibleCallers =
+        this.countsByScope =
                 Caffeine.newBuilder().ticker(clock).expireAfterWrite(MAX_AGE).build();
     }
 
@@ -68,7 +66,7 @@ final class MenuCount implements HandlerInterceptor, WebMvcConfigurer {
             return;
         }
         try {
-            request.setAttribute("waitingCount", count());
+            request.setAttribute("waitingCount", count(user.scope()));
         } catch (DatabaseFailedException unavailable) {
             // The page may report a decision that is saved, so an error page must not replace it.
             LOG.warn("The inbox's entries could not be counted: {}", unavailable.getMessage());
@@ -77,22 +75,22 @@ final class MenuCount implements HandlerInterceptor, WebMvcConfigurer {
 
     /** Makes the next page count anew. */
     public void forget() {
-        countsByVisibleCallers.invalidateAll();
+        countsByScope.invalidateAll();
     }
 
     /** Stores the count that the inbox's own page has just made, so that the menu agrees with the list. */
-    void remember(int count) {
-        countsByVisibleCallers.put(Optional.ofNullable(VisibleCallers.current()), count);
+    void remember(Scope scope, int count) {
+        countsByScope.put(scope, count);
     }
 
     // Not Cache.get with a loader, which would hold a lock during the queries.
-    int count() {
-        Integer known = countsByVisibleCallers.getIfPresent(Optional.ofNullable(VisibleCallers.current()));
+    int count(Scope scope) {
+        Integer known = countsByScope.getIfPresent(scope);
         if (known != null) {
             return known;
         }
-        int count = counter.getAsInt();
-        remember(count);
+        int count = counter.applyAsInt(scope);
+        remember(scope, count);
         return count;
     }
 }

@@ -13,6 +13,7 @@ import dev.refundfence.core.Caller;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.Refunds;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.intake.RejectedRequests;
 import dev.refundfence.engine.intake.RejectedRequests.Group;
 import dev.refundfence.engine.types.UnpaidItem;
@@ -54,12 +55,13 @@ class RejectedRequestsController {
     @PreAuthorize("hasRole('VIEWER')")
     @CallerScoped
     ModelAndView list(
+            Scope scope,
             @RequestParam(defaultValue = "") String caller,
             @RequestParam(defaultValue = "") String code,
             @RequestParam(defaultValue = "") String key,
             @RequestParam(defaultValue = "0") int from,
             @RequestParam(defaultValue = "false") boolean all) {
-        List<Group> groups = rejected.groups().stream()
+        List<Group> groups = rejected.groups(scope).stream()
                 .filter(group -> key.isEmpty()
                         && (caller.isEmpty() || group.caller().equals(caller))
                         && (code.isEmpty() || group.code().equals(code)))
@@ -67,7 +69,7 @@ class RejectedRequestsController {
         int count = groups.stream().mapToInt(Group::count).sum();
         int first = from < 0 || from >= count ? 0 : from;
         return new ModelAndView("rejected")
-                .addObject("rejected", rejected.list(caller, code, key, first))
+                .addObject("rejected", rejected.list(scope, caller, code, key, first))
                 .addObject("isFull", groups.stream().anyMatch(Group::isFull))
                 .addObject("caller", caller)
                 .addObject("code", code)
@@ -99,9 +101,9 @@ class RejectedRequestsController {
         for (Selection request : requests) {
             boolean isDismissed = switch (request.item()) {
                 case UnpaidItem.OfKey(OperationKey key) ->
-                    refunds.dismissRejected(new RefundKey(request.caller(), key), user.name(), why);
+                    refunds.dismissRejected(user.scope(), new RefundKey(request.caller(), key), user.name(), why);
                 case UnpaidItem.Conflict conflict ->
-                    rejected.dismissConflict(request.caller(), conflict, user.name(), why);
+                    rejected.dismissConflict(user.scope(), request.caller(), conflict, user.name(), why);
             };
             if (!isDismissed) {
                 skipped.add(request.item().key().value());

@@ -41,7 +41,7 @@ final class Today {
         Instant end = Objects.requireNonNull(day.end());
         // Not always 24, because of daylight saving time.
         this.hours = Duration.between(start, end).toHours();
-        List<Sum> all = refunds.sums(start, end);
+        List<Sum> all = refunds.sums(user.scope(), start, end);
         this.isCapped = count(all, any -> true) >= DailyRefundTotals.MAX_COUNTED;
         this.sums = all.stream().filter(sum -> SHOWN.contains(sum.outcome())).toList();
     }

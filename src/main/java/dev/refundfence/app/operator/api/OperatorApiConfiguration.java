@@ -8,6 +8,7 @@ import dev.refundfence.app.operator.ProviderService;
 import dev.refundfence.app.operator.RecoveryService;
 import dev.refundfence.app.operator.RequestSecurityChecks;
 import dev.refundfence.app.operator.ReviewService;
+import dev.refundfence.app.operator.ScopeArgument;
 import dev.refundfence.app.operator.SingleSignOn;
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.app.web.HandlerRules;
@@ -29,6 +30,7 @@ import jakarta.servlet.ServletResponse;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
+import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.annotation.Bean;
@@ -46,6 +48,7 @@ import org.springframework.security.crypto.bcrypt.BCrypt;
 import org.springframework.security.web.SecurityFilterChain;
 import org.springframework.security.web.access.intercept.AuthorizationFilter;
 import org.springframework.security.web.authentication.logout.LogoutFilter;
+import org.springframework.web.method.support.HandlerMethodArgumentResolver;
 import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
@@ -58,6 +61,11 @@ class OperatorApiConfiguration implements WebMvcConfigurer {
     public void addInterceptors(InterceptorRegistry registry) {
         registry.addInterceptor(new StrictQuery()).addPathPatterns("/operator/**");
         registry.addInterceptor(new CallerAccessInterceptor()).addPathPatterns("/operator/**", "/desk/**");
+    }
+
+    @Override
+    public void addArgumentResolvers(List<HandlerMethodArgumentResolver> resolvers) {
+        resolvers.add(new ScopeArgument());
     }
 
     @Bean

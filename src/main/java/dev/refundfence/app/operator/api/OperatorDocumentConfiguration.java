@@ -2,6 +2,7 @@ package dev.refundfence.app.operator.api;
 
 import dev.refundfence.app.limits.Bulkhead;
 import dev.refundfence.app.operator.OperatorProblem;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.http.ApiDocumentCustomizer;
 import dev.refundfence.http.ProblemCode;
 import io.swagger.v3.oas.models.OpenAPI;
@@ -12,6 +13,7 @@ import java.lang.reflect.Executable;
 import java.util.List;
 import java.util.stream.Stream;
 import org.springdoc.core.filters.OpenApiMethodFilter;
+import org.springdoc.core.utils.SpringDocUtils;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -19,6 +21,11 @@ import org.springframework.context.annotation.Configuration;
 /** Completes the OpenAPI document of this package's controllers. */
 @Configuration(proxyBeanMethods = false)
 class OperatorDocumentConfiguration {
+
+    static {
+        // It comes from the login, and is no parameter of the request.
+        SpringDocUtils.getConfig().addRequestWrapperToIgnore(Scope.class);
+    }
 
     @Bean
     OpenApiMethodFilter operatorApiMethodFilter() {

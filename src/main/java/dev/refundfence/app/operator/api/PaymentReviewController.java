@@ -10,6 +10,7 @@ import dev.refundfence.core.Caller;
 import dev.refundfence.core.PaymentIds;
 import dev.refundfence.engine.books.Payment;
 import dev.refundfence.engine.books.Payments.StoredPayment;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.report.PaymentQueries;
 import dev.refundfence.engine.report.PersonalDataEraser;
 import dev.refundfence.engine.report.PersonalDataEraser.ErasureResult;
@@ -118,11 +119,11 @@ class PaymentReviewController {
     @GetMapping
     @PreAuthorize("hasRole('VIEWER')")
     @CallerScoped
-    PaymentResponse getPayment(@PathVariable String caller, @PathVariable String paymentId) {
+    PaymentResponse getPayment(Scope scope, @PathVariable String caller, @PathVariable String paymentId) {
         Subject.OfPayment payment = parsePaymentKey(caller, paymentId);
         // Read the version before the details. A decision must include the current version, so a version that is newer
         // than the details would let an operator decide without having seen the latest change.
-        ReviewStateResponse reviewState = ReviewStateResponse.of(service.reviewStateOrThrow(payment));
+        ReviewStateResponse reviewState = ReviewStateResponse.of(service.reviewStateOrThrow(scope, payment));
         PaymentQueries.Details details =
                 Objects.requireNonNull(payments.details(caller, payment.paymentId()), "payments are never deleted");
         return new PaymentResponse(Balance.of(details.stored()), details.resolutions(), reviewState);
@@ -134,12 +135,13 @@ class PaymentReviewController {
     @CallerScoped
     @ResponseStatus(HttpStatus.CREATED)
     ResponseEntity<ReviewService.Outcome> resolvePayment(
+            Scope scope,
             @PathVariable String caller,
             @PathVariable String paymentId,
             @RequestBody ResolutionBody body,
             Principal operator) {
         ReviewService.Outcome outcome = service.applyOrPropose(
-                parsePaymentKey(caller, paymentId), body.requireKnownCaller(callers), operator.getName());
+                scope, parsePaymentKey(caller, paymentId), body.requireKnownCaller(callers), operator.getName());
         return Created.at("/operator/v1/payments/" + caller + "/" + PaymentIds.toPathSegment(paymentId))
                 .body(outcome);
     }

@@ -1,9 +1,9 @@
 package dev.refundfence.app.operator.api;
 
-import dev.refundfence.app.operator.CallerAccessInterceptor;
 import dev.refundfence.app.operator.CallerScoped;
 import dev.refundfence.app.operator.RecoveryService;
 import dev.refundfence.app.recovery.RecoveryMonitor;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.recovery.Recovery;
 import dev.refundfence.engine.types.RecoveryCause;
 import java.security.Principal;
@@ -71,8 +71,8 @@ class RecoveryController {
     @GetMapping
     @PreAuthorize("hasRole('VIEWER')")
     @CallerScoped
-    RecoveryResponse getRecoveryStatus() {
-        return readStatus(null);
+    RecoveryResponse getRecoveryStatus(Scope scope) {
+        return readStatus(scope, null);
     }
 
     /**
@@ -80,19 +80,19 @@ class RecoveryController {
      */
     @PostMapping("/start")
     @PreAuthorize("hasRole('APPROVER')")
-    RecoveryResponse startRecovery(@RequestBody StartRecoveryBody body, Principal operator) {
+    RecoveryResponse startRecovery(@RequestBody StartRecoveryBody body, Principal operator, Scope scope) {
         service.start(body.reason(), operator.getName());
-        return readStatus(null);
+        return readStatus(scope, null);
     }
 
     /** Ends recovery mode. With {@code data_lost}, the request can take minutes if many refunds are open. */
     @PostMapping("/end")
     @PreAuthorize("hasRole('APPROVER')")
-    RecoveryResponse endRecovery(@RequestBody EndRecoveryBody body, Principal operator) {
-        return readStatus(service.end(body.outcome(), body.reason(), operator.getName()));
+    RecoveryResponse endRecovery(@RequestBody EndRecoveryBody body, Principal operator, Scope scope) {
+        return readStatus(scope, service.end(body.outcome(), body.reason(), operator.getName()));
     }
 
-    private RecoveryResponse readStatus(@Nullable Integer refundsMovedToReview) {
+    private RecoveryResponse readStatus(Scope scope, @Nullable Integer refundsMovedToReview) {
         Recovery.Status status = service.status();
         RecoveryCause cause = status.cause();
         if (cause == null) {
@@ -104,7 +104,7 @@ class RecoveryController {
                 cause.word(),
                 RecoveryMonitor.explain(cause),
                 // The detail may identify a refund of any caller.
-                CallerAccessInterceptor.isOperatorLimitedToSomeCallers() ? null : status.detail(),
+                scope.isLimited() ? null : status.detail(),
                 status.changedAt(),
                 status.lastDataLossAt(),
                 refundsMovedToReview);

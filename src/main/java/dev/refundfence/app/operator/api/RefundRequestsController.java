@@ -2,6 +2,7 @@ package dev.refundfence.app.operator.api;
 
 import dev.refundfence.app.operator.CallerScoped;
 import dev.refundfence.app.operator.RefundRequestService;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.intake.RequestSource;
 import dev.refundfence.http.OmittedButNeverNull;
 import dev.refundfence.http.StrictJson;
@@ -63,7 +64,8 @@ class RefundRequestsController {
     @PostMapping("/refunds")
     @PreAuthorize("hasRole('REVIEWER')")
     @CallerScoped
-    RefundRequestService.RequestResult requestRefund(@RequestBody OperatorRefundBody body, Principal operator) {
+    RefundRequestService.RequestResult requestRefund(
+            Scope scope, @RequestBody OperatorRefundBody body, Principal operator) {
         boolean all = Boolean.TRUE.equals(body.all());
         if (body.amountMinor() == null && !all) {
             throw StrictJson.invalid("amount_minor is missing: provide the amount, or set all to true");
@@ -79,6 +81,6 @@ class RefundRequestsController {
                 body.seenRefundableMinor(),
                 body.providerFields());
         var source = RequestSource.operator(operator.getName());
-        return body.dryRun() ? service.preview(line, source) : service.request(line, source);
+        return body.dryRun() ? service.preview(scope, line, source) : service.request(scope, line, source);
     }
 }

@@ -10,6 +10,7 @@ import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.Refunds;
 import dev.refundfence.engine.db.PageCursor;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.intake.Canceller;
 import dev.refundfence.engine.report.RefundDetails;
 import dev.refundfence.engine.report.RefundQueries;
@@ -106,6 +107,7 @@ class ReviewController {
     @PreAuthorize("hasRole('VIEWER')")
     @CallerScoped
     OperatorPage<ListedReview> listReviews(
+            Scope scope,
             @RequestParam @Nullable String reason,
             @RequestParam @Nullable String provider,
             @Valid @ParameterObject PageQuery query) {
@@ -113,15 +115,17 @@ class ReviewController {
         PageCursor after = query.after(PageCursor::parse);
         // Read the versions first, and then the list again. A decision must include the current version, so a version
         // that is newer than the list would let an operator decide without having seen the latest change.
-        Map<Subject, ReviewState> states =
-                new HashMap<>(service.reviewStates(workList.awaitingDecision(reason, provider, after, pageSize)));
+        Map<Subject, ReviewState> states = new HashMap<>(
+                service.reviewStates(scope, workList.awaitingDecision(scope, reason, provider, after, pageSize)));
         OperatorPage<OpenReview> page = OperatorPage.of(
-                workList.awaitingDecision(reason, provider, after, pageSize),
+                workList.awaitingDecision(scope, reason, provider, after, pageSize),
                 pageSize,
                 last -> new PageCursor(last.since(), last.id()).text());
-        states.putAll(service.reviewStates(page.items().stream()
-                .filter(review -> !states.containsKey(review.subject()))
-                .toList()));
+        states.putAll(service.reviewStates(
+                scope,
+                page.items().stream()
+                        .filter(review -> !states.containsKey(review.subject()))
+                        .toList()));
         List<ListedReview> items = page.items().stream()
                 .flatMap(review -> Stream.ofNullable(states.get(review.subject()))
                         .map(state -> new ListedReview(review, state.version())))
@@ -133,14 +137,15 @@ class ReviewController {
     @GetMapping("/refunds/{caller}/{operationKey}")
     @PreAuthorize("hasRole('VIEWER')")
     @CallerScoped
-    RefundResponse getRefund(@PathVariable String caller, @PathVariable String operationKey) {
+    RefundResponse getRefund(Scope scope, @PathVariable String caller, @PathVariable String operationKey) {
         RefundKey key = parseRefundKey(caller, operationKey);
         // Read the version before the details. A decision must include the current version, so a version that is newer
         // than the details would let an operator decide without having seen the latest change.
-        ReviewStateResponse reviewState = ReviewStateResponse.of(service.reviewStateOrThrow(new Subject.OfRefund(key)));
+        ReviewStateResponse reviewState =
+                ReviewStateResponse.of(service.reviewStateOrThrow(scope, new Subject.OfRefund(key)));
         RefundDetails details = Objects.requireNonNull(queries.details(key), "refunds are never deleted");
         return new RefundResponse(
-                details, Objects.requireNonNull(queries.find(key)).sentFields(), reviewState);
+                details, Objects.requireNonNull(queries.find(scope, key)).sentFields(), reviewState);
     }
 
     /**
@@ -221,12 +226,13 @@ class ReviewController {
     @CallerScoped
     @ResponseStatus(HttpStatus.CREATED)
     ResponseEntity<ReviewService.Outcome> resolveRefund(
+            Scope scope,
             @PathVariable String caller,
             @PathVariable String operationKey,
             @RequestBody ResolutionBody body,
             Principal operator) {
         ReviewService.Outcome outcome = service.applyOrPropose(
-                new Subject.OfRefund(parseRefundKey(caller, operationKey)), body, operator.getName());
+                scope, new Subject.OfRefund(parseRefundKey(caller, operationKey)), body, operator.getName());
         return Created.at("/operator/v1/refunds/" + caller + "/" + operationKey).body(outcome);
     }
 
@@ -241,8 +247,9 @@ class ReviewController {
     @PostMapping("/resolutions/{id}/approve")
     @PreAuthorize("hasRole('APPROVER')")
     @CallerScoped
-    ReviewService.Outcome approveProposal(@PathVariable long id, @RequestBody ApprovalBody body, Principal operator) {
-        return service.approve(id, body.effect(), operator.getName());
+    ReviewService.Outcome approveProposal(
+            Scope scope, @PathVariable long id, @RequestBody ApprovalBody body, Principal operator) {
+        return service.approve(scope, id, body.effect(), operator.getName());
     }
 
     /**
@@ -256,8 +263,9 @@ class ReviewController {
     @PostMapping("/resolutions/{id}/reject")
     @PreAuthorize("hasAnyRole('REVIEWER', 'APPROVER')")
     @CallerScoped
-    ReviewService.Outcome rejectProposal(@PathVariable long id, @RequestBody RejectionBody body, Principal operator) {
-        return service.reject(id, body.reason(), operator.getName());
+    ReviewService.Outcome rejectProposal(
+            Scope scope, @PathVariable long id, @RequestBody RejectionBody body, Principal operator) {
+        return service.reject(scope, id, body.reason(), operator.getName());
     }
 
     /** Parses the key from a path; a malformed one is a 404. Does not check that the refund exists. */

@@ -16,6 +16,7 @@ import dev.refundfence.engine.batch.Batch;
 import dev.refundfence.engine.batch.BatchLine;
 import dev.refundfence.engine.batch.BatchRunner;
 import dev.refundfence.engine.batch.BatchUploads;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.types.BatchPauseReason;
 import dev.refundfence.engine.types.BatchState;
 import java.time.Duration;
@@ -213,7 +214,7 @@ class BatchPagesTest {
         assertThat(ann.open("/desk").text()).contains(alert, "Lines not refunded: 2");
 
         DeskClient.Page outdated = ann.open(page);
-        store.engine.withdrawals.withdrawLine(id, 1, "bob", "voucher");
+        store.engine.withdrawals.withdrawLine(Scope.ALL, id, 1, "bob", "voucher");
         DeskClient.Page current = outdated.send("/desk/batch/handled", "reason", "a typo");
         assertThat(current.text()).contains("Nothing was changed", "Lines not refunded: 1");
         current.send("/desk/batch/handled", "reason", "a typo");
@@ -338,8 +339,8 @@ class BatchPagesTest {
         var withdrawals = store.engine.withdrawals;
         int submittedLine = 2;
         int waitingLine = 12;
-        withdrawals.withdrawLine(tickets, submittedLine, "ann", "voucher");
-        withdrawals.withdrawLine(tickets, waitingLine, "ann", "voucher");
+        withdrawals.withdrawLine(Scope.ALL, tickets, submittedLine, "ann", "voucher");
+        withdrawals.withdrawLine(Scope.ALL, tickets, waitingLine, "ann", "voucher");
 
         DeskClient.Page progress = ann.open("/desk/batch?id=" + tickets);
         assertThat(progress.text()).contains("0 of 10 refunded", "Cancelled permanently 2");
@@ -351,7 +352,7 @@ class BatchPagesTest {
     @Test
     void preview_omits_cancelled_lines() {
         long tickets = uploadWithWarnings();
-        store.engine.withdrawals.withdrawLine(tickets, 4, "ann", "voucher");
+        store.engine.withdrawals.withdrawLine(Scope.ALL, tickets, 4, "ann", "voucher");
 
         assertThat(bob.open("/desk/batch?id=" + tickets).text())
                 .contains(
@@ -462,7 +463,7 @@ class BatchPagesTest {
     }
 
     private Batch batch(long batch) {
-        return store.engine.batches.find(batch).orElseThrow();
+        return store.engine.batches.find(Scope.ALL, batch).orElseThrow();
     }
 
     private void set(String columns) {

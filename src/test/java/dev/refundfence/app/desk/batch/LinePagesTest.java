@@ -11,6 +11,7 @@ import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.batch.Batches;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.refund.Fence;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.Test;
 class LinePagesTest {
 
     private static final String WITHDRAW = "/desk/batch/line/withdraw";
-    private static final Batches.Actor ANN = Batches.Actor.operator("ann");
+    private static final Batches.Actor ANN = Batches.Actor.operator(Scope.ALL, "ann");
 
     private static DeskFixture desk;
 

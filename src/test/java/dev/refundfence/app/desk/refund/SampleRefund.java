@@ -6,6 +6,7 @@ import dev.refundfence.engine.books.rules.DuplicateRule;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.OutflowStatus;
 import dev.refundfence.engine.books.rules.PaymentBooks.OutflowEntry;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.report.QueuePositions.QueuePosition;
 import dev.refundfence.engine.report.RefundDetails;
 import dev.refundfence.engine.report.RefundDetails.Claim;
@@ -38,7 +39,7 @@ final class SampleRefund {
 
     static final String PROVIDER_KEY = "abcdefgh23456789";
     static final Instant NOW = Instant.EPOCH;
-    static final CurrentUser USER = new CurrentUser("ann", List.of("reviewer"), ZoneOffset.UTC, NOW);
+    static final CurrentUser USER = new CurrentUser("ann", List.of("reviewer"), Scope.ALL, false, ZoneOffset.UTC, NOW);
 
     boolean isPaused;
     boolean isDisputed;

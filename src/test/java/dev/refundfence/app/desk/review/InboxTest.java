@@ -13,6 +13,7 @@ import dev.refundfence.app.support.OperatorClient;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.batch.BatchLine;
 import dev.refundfence.engine.batch.BatchUploads;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.intake.RequestSource;
 import dev.refundfence.engine.review.Resolutions;
 import dev.refundfence.engine.review.Reviews.OpenReview;
@@ -151,7 +152,8 @@ class InboxTest {
         store.asOwner(
                 "UPDATE refund_jobs SET created_at = IF(id = %d, '2020-03-01 15:59', '2020-03-01 18:30') WHERE id BETWEEN %d AND %d"
                         .formatted(dayBefore, refunds.getFirst(), dayBefore));
-        var user = new CurrentUser("bob", List.of(), ZoneId.of("Asia/Taipei"), Instant.parse("2020-03-02T10:00:00Z"));
+        var user = new CurrentUser(
+                "bob", List.of(), Scope.ALL, false, ZoneId.of("Asia/Taipei"), Instant.parse("2020-03-02T10:00:00Z"));
 
         var today = new Today(store.engine.dailyRefundTotals, user);
 
@@ -187,11 +189,11 @@ class InboxTest {
     void number_of_open_tasks_in_the_menu_is_cached() {
         var counted = new AtomicInteger();
         var nanos = new AtomicLong();
-        var menu = new MenuCount(counted::incrementAndGet, nanos::get);
+        var menu = new MenuCount(scope -> counted.incrementAndGet(), nanos::get);
 
-        assertThat(List.of(menu.count(), menu.count())).containsExactly(1, 1);
+        assertThat(List.of(menu.count(Scope.ALL), menu.count(Scope.ALL))).containsExactly(1, 1);
         nanos.addAndGet(MenuCount.MAX_AGE.toNanos());
-        assertThat(menu.count()).isEqualTo(2);
+        assertThat(menu.count(Scope.ALL)).isEqualTo(2);
     }
 
     @Test
@@ -227,14 +229,15 @@ class InboxTest {
             assertThat(after.characters()).as("it lists more").isGreaterThan(before.characters() + 100);
             assertThat(after.statements()).isBetween(1, before.statements());
         });
-        List<Subject> subjects = store.engine.workList.awaitingDecision(null, null, null, 100).stream()
+        List<Subject> subjects = store.engine.workList.awaitingDecision(Scope.ALL, null, null, null, 100).stream()
                 .map(OpenReview::subject)
                 .distinct()
                 .toList();
-        assertThat(store.resolutions.reviewStates(subjects))
+        assertThat(store.resolutions.reviewStates(Scope.ALL, subjects))
                 .as("read together, each has the facts that it has alone")
                 .containsOnlyKeys(subjects)
-                .allSatisfy((subject, state) -> assertThat(state).isEqualTo(store.resolutions.reviewState(subject)));
+                .allSatisfy((subject, state) ->
+                        assertThat(state).isEqualTo(store.resolutions.reviewState(Scope.ALL, subject)));
     }
 
     private record Cost(String list, int statements, int characters) {}
@@ -272,7 +275,9 @@ class InboxTest {
     private static String askedByAnn(String payment) {
         var refund = new RefundRequestService.OperatorRefund(
                 "shop", payment, payment, 100, "EUR", "goodwill", false, null, null);
-        desk.context.getBean(RefundRequestService.class).request(refund, new RequestSource.Operator("ann", null, true));
+        desk.context
+                .getBean(RefundRequestService.class)
+                .request(Scope.ALL, refund, new RequestSource.Operator("ann", null, true));
         return payment;
     }
 
@@ -284,7 +289,7 @@ class InboxTest {
 
     private static void propose(long refund) {
         Proposal proposal = store.proposal(refund, Resolution.CONFIRM_NOTHING_MOVED, Proposal.Details.NONE);
-        assertThat(store.resolutions.propose(proposal, Resolutions.DecisionMode.BULK))
+        assertThat(store.resolutions.propose(Scope.ALL, proposal, Resolutions.DecisionMode.BULK))
                 .isInstanceOf(ResolutionResult.AwaitingApproval.class);
     }
 

@@ -6,6 +6,7 @@ import dev.refundfence.app.operator.RefundRequestService;
 import dev.refundfence.app.operator.ResolutionBody;
 import dev.refundfence.app.support.Http.Response;
 import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.intake.RequestSource;
 import dev.refundfence.engine.review.OperatorPermissions;
 import dev.refundfence.engine.review.Resolutions;
@@ -70,7 +71,7 @@ class ApprovalsApiTest {
     void refund_cannot_be_approved_if_the_operator_who_requested_it_has_lost_access(String author) {
         var asked = new RefundRequestService.OperatorRefund(
                 "desk-shop", name, "pay-" + name, 600, "TWD", null, false, null, null);
-        fixture.bean(RefundRequestService.class).request(asked, RequestSource.operator(author));
+        fixture.bean(RefundRequestService.class).request(Scope.ALL, asked, RequestSource.operator(author));
         String key = fixture.lookedUp(5_000, "TWD");
         var before = fixture.builder()
                 .policy(StoreFixture.POLICY)
@@ -91,7 +92,7 @@ class ApprovalsApiTest {
                 null);
         var stuck = new Subject.OfRefund(ReviewController.parseRefundKey("desk-shop", key));
         long proposal = ((ResolutionResult.AwaitingApproval)
-                        before.propose(body.toProposal(stuck, author), Resolutions.DecisionMode.SINGLE))
+                        before.propose(Scope.ALL, body.toProposal(stuck, author), Resolutions.DecisionMode.SINGLE))
                 .id();
 
         assertThat(fixture.as("bob").post(proposal() + "/approve", EFFECT).brief())

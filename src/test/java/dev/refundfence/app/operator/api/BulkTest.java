@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.operator.ResolutionBody;
 import dev.refundfence.app.operator.ReviewService;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.review.rules.Subject;
 import dev.refundfence.http.ProblemException;
 import java.util.List;
@@ -82,11 +83,11 @@ class BulkTest {
     private ReviewService.Outcome propose(String key, String version, String resolution) {
         var refund = new Subject.OfRefund(ReviewController.parseRefundKey("desk-shop", key));
         return bulk.applyOrPropose(
-                refund, ResolutionBody.withoutDetails(resolution, version, "ticket 7", "it is back"), "ann");
+                Scope.ALL, refund, ResolutionBody.withoutDetails(resolution, version, "ticket 7", "it is back"), "ann");
     }
 
     private String approve(String operator, long proposal, String effect) {
-        return result(() -> bulk.approve(proposal, effect, operator));
+        return result(() -> bulk.approve(Scope.ALL, proposal, effect, operator));
     }
 
     /** The status, or the code of the rejection. */
