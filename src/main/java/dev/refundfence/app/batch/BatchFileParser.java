@@ -125,7 +125,7 @@ final class BatchFileParser implements Iterator<BatchLine> {
     private void checkHeader() {
         if (!hasOwnFormat(csv)) {
             throw new InvalidFileException(
-                    BatchProblem.MAPPING_INVALID,
+                    MappingError.NO_ID_COLUMN,
                     "the file has no operation_key column. If it is an export, map its columns with parameters such as"
                             + " provider=stripe, provider_payment_id_column=id, amount=all and occasion=festival");
         }

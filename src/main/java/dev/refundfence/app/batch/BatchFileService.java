@@ -137,8 +137,9 @@ public final class BatchFileService {
         });
     }
 
-    public void deleteWaitingFile(String operator, String fileId) {
-        waitingFiles.delete(operator, fileId);
+    /** Returns false if the operator has no such file. */
+    public boolean deleteWaitingFile(String operator, String fileId) {
+        return waitingFiles.delete(operator, fileId);
     }
 
     /** Returns the file's name; null if it is gone. */

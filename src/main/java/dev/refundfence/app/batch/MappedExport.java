@@ -83,11 +83,13 @@ final class MappedExport {
         }
         require(
                 columns.positionOf("operation_key") == NONE,
+                MappingError.HAS_OWN_KEYS,
                 "this file has an operation_key column, so upload it without a column mapping");
         occasion = text(mapping.occasion());
         require(
                 occasion.length() <= MAX_OCCASION_LENGTH
                         && occasion.codePoints().anyMatch(Character::isLetterOrDigit),
+                MappingError.OCCASION_INVALID,
                 "provide a name for these refunds (occasion), with at least one letter or digit and at most "
                         + MAX_OCCASION_LENGTH + " characters");
         keys = new OperationKeyGenerator(occasion);
@@ -117,7 +119,10 @@ final class MappedExport {
         shownAmountColumn = capturedColumn == NONE ? find(recognized.shownAmountColumn()) : capturedColumn;
         shownCurrencyColumn = currencyColumn == NONE ? find(recognized.currencyColumn()) : currencyColumn;
         if (!text(mapping.statuses()).isEmpty()) {
-            require(statusColumn != NONE, "specify the column with the status (status_column)");
+            require(
+                    statusColumn != NONE,
+                    MappingError.NO_STATUS_COLUMN,
+                    "specify the column with the status (status_column)");
             Stream.of(text(mapping.statuses()).split(","))
                     .map(RecognizedExport::statusWord)
                     .forEach(statuses::add);
@@ -127,6 +132,7 @@ final class MappedExport {
         requireAmount();
         require(
                 reason.length() <= RefundRequestValidator.MAX_REASON_LENGTH,
+                MappingError.REASON_TOO_LONG,
                 "the reason must have at most " + RefundRequestValidator.MAX_REASON_LENGTH + " characters");
         paymentRows = new PaymentRows(table, this::refundedPaymentOf, this::stepOf);
         chooseOwnColumns();
@@ -147,6 +153,7 @@ final class MappedExport {
         int position = columns.positionOf(text(name));
         require(
                 position != NONE,
+                MappingError.COLUMN_UNKNOWN,
                 Truncate.text(
                         "the file has no column '" + name + "'. Its columns are " + String.join(", ", columns.names()),
                         1_000));
@@ -157,23 +164,28 @@ final class MappedExport {
         if (provider.isEmpty()) {
             require(
                     paymentIdColumn != NONE && providerPaymentIdColumn == NONE && capturedColumn == NONE,
+                    MappingError.NO_PROVIDER,
                     "specify the provider (provider) and the column with its payment IDs (provider_payment_id_column). For"
                             + " registered payments, specify only the column with your own IDs (payment_id_column)");
         } else {
             require(
                     providers.find(provider) != null,
+                    MappingError.PROVIDER_UNKNOWN,
                     "the provider must be one of " + new TreeSet<>(providers.names()));
             require(
                     providerPaymentIdColumn != NONE,
+                    MappingError.NO_ID_COLUMN,
                     "specify the column with the provider's payment ID (provider_payment_id_column)");
             require(
                     capturedColumn != NONE || canAskProvider,
+                    MappingError.NO_CAPTURED_COLUMN,
                     "specify the column with the amount that the customer paid (captured_column), because payments cannot be"
                             + " fetched from " + provider);
         }
         // Otherwise the first customer of a bare list of ids would be mistaken for its header, and never be refunded.
         require(
                 !LOOKS_LIKE_AN_ID.matcher(columns.names().get(idColumn())).matches(),
+                MappingError.NO_HEADER,
                 "the first row looks like a payment; add a header row with column names above it");
     }
 
@@ -183,29 +195,38 @@ final class MappedExport {
         }
         require(
                 seller.isEmpty() || sellerColumn == NONE,
+                MappingError.TWO_SELLERS,
                 "specify either one seller for all lines (seller) or a seller column (seller_column), not both");
         require(
                 !provider.isEmpty() && providers.get(provider).supportsSellers(),
+                MappingError.SELLER_UNSUPPORTED,
                 "a seller (seller, seller_column) can be specified only with a provider that supports sellers");
     }
 
     private void requireAmount() {
         require(
                 amount.isEmpty() != (amountColumn == NONE),
+                MappingError.NO_AMOUNT,
                 "specify either one amount for all lines (amount, a number or 'all') or an amount column (amount_column)");
-        require(currency.isEmpty() || Money.isCurrency(currency), "the currency must be a code such as EUR");
+        require(
+                currency.isEmpty() || Money.isCurrency(currency),
+                MappingError.CURRENCY_INVALID,
+                "the currency must be a code such as EUR");
         if (amount.equals("all")) {
             require(
                     itemColumn == NONE,
+                    MappingError.ITEMS_WITH_ALL,
                     "a payment's full balance can be refunded only once, so do not specify a ticket or item column (item_column)");
         } else if (!amount.isEmpty()) {
-            require(!currency.isEmpty(), "specify the currency of the amount (currency)");
+            require(!currency.isEmpty(), MappingError.NO_CURRENCY, "specify the currency of the amount (currency)");
             require(
                     AmountParser.parse(amount, currency) != null,
+                    MappingError.AMOUNT_INVALID,
                     "the amount must be 'all', or a number above zero without a thousands separator");
         }
         require(
                 (amountColumn == NONE && capturedColumn == NONE) || !currency.isEmpty() || currencyColumn != NONE,
+                MappingError.NO_CURRENCY_COLUMN,
                 "specify the currency (currency) or a currency column (currency_column)");
     }
 
@@ -475,9 +496,9 @@ final class MappedExport {
         return value == null ? "" : value.strip();
     }
 
-    private static void require(boolean condition, String fix) {
+    private static void require(boolean condition, MappingError error, String fix) {
         if (!condition) {
-            throw new InvalidFileException(BatchProblem.MAPPING_INVALID, fix);
+            throw new InvalidFileException(error, fix);
         }
     }
 }

@@ -52,6 +52,7 @@ import org.springframework.security.core.context.SecurityContextImpl;
 import org.springframework.security.oauth2.client.registration.ClientRegistration;
 import org.springframework.security.oauth2.jwt.JwtDecoderFactory;
 import org.springframework.security.web.SecurityFilterChain;
+import org.springframework.security.web.access.intercept.AuthorizationFilter;
 import org.springframework.security.web.csrf.CookieCsrfTokenRepository;
 import org.springframework.security.web.csrf.CsrfException;
 import org.springframework.security.web.csrf.CsrfFilter;
@@ -102,7 +103,7 @@ class DeskSecurity {
 
     @Bean
     @Order(WebConfiguration.BEFORE_OTHER_PATHS)
-    SecurityFilterChain deskFilters(HttpSecurity http) {
+    SecurityFilterChain deskFilters(HttpSecurity http, RepeatedForms repeatedForms) {
         CookieCsrfTokenRepository tokens = new CookieCsrfTokenRepository();
         tokens.setCookieName("desk-csrf");
         tokens.setCookieCustomizer(cookie -> cookie.sameSite("Lax"));
@@ -118,10 +119,11 @@ class DeskSecurity {
                                 policy -> policy.policyDirectives(CONTENT_SECURITY_POLICY))
                         .referrerPolicy(referrer -> referrer.policy(ReferrerPolicy.SAME_ORIGIN)))
                 .csrf(csrf -> csrf.csrfTokenRepository(tokens))
-                // These three filters run in the order in which they are listed.
+                // These filters run in the order in which they are listed.
                 .addFilterAfter(this::guardRequest, HeaderWriterFilter.class)
                 .addFilterAfter(sessionFilter, CorsFilter.class)
                 .addFilterBefore(this::authenticate, CsrfFilter.class)
+                .addFilterAfter(repeatedForms::filter, AuthorizationFilter.class)
                 .authorizeHttpRequests(
                         paths -> paths.requestMatchers("/desk/login/**", "/desk/logout", "/desk/static/*")
                                 .access(rules.forAnybody())

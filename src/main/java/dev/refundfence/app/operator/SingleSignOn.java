@@ -3,6 +3,7 @@ package dev.refundfence.app.operator;
 import com.nimbusds.jose.jwk.source.RateLimitReachedException;
 import dev.refundfence.app.settings.RefundsProperties.Operator;
 import dev.refundfence.app.settings.SsoProperties;
+import dev.refundfence.core.Truncate;
 import dev.refundfence.engine.login.SsoAccounts;
 import dev.refundfence.engine.login.SsoAccounts.Claims;
 import dev.refundfence.http.ProblemException;
@@ -340,7 +341,7 @@ public final class SingleSignOn {
         String text = failure instanceof OAuth2AuthenticationException login
                 ? login.getError().toString()
                 : Objects.requireNonNullElse(failure.getMessage(), failure.toString());
-        return StringUtils.truncate(text.replaceAll("\\p{Cntrl}", " "), MAX_ERROR_LENGTH);
+        return Truncate.abbreviate(text.replaceAll("\\p{Cntrl}", " "), MAX_ERROR_LENGTH);
     }
 
     private static ProblemException loggedCredentialsInvalid(String why) {

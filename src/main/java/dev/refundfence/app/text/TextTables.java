@@ -1,5 +1,6 @@
 package dev.refundfence.app.text;
 
+import dev.refundfence.core.Truncate;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -56,7 +57,7 @@ public final class TextTables {
 
     private static String cellText(JsonNode value) {
         String text = value.isNull() || value.isMissingNode() ? "-" : sanitize(asText(value));
-        return text.length() <= MAX_CELL_WIDTH ? text : text.substring(0, MAX_CELL_WIDTH - 1) + "…";
+        return Truncate.abbreviate(text, MAX_CELL_WIDTH);
     }
 
     private static String asText(JsonNode value) {

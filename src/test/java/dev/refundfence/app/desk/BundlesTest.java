@@ -3,6 +3,7 @@ package dev.refundfence.app.desk;
 import static dev.refundfence.app.desk.page.Messages.message;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.app.batch.MappingError;
 import dev.refundfence.app.desk.page.Language;
 import dev.refundfence.app.desk.page.Messages;
 import dev.refundfence.app.desk.refund.MoneyStatus;
@@ -12,6 +13,7 @@ import dev.refundfence.engine.batch.LineResult;
 import dev.refundfence.engine.batch.LineWarning;
 import dev.refundfence.engine.db.OperatorActions;
 import dev.refundfence.engine.dispatch.StallCause;
+import dev.refundfence.engine.review.rules.ResolutionResult;
 import dev.refundfence.engine.settlement.DifferenceKind;
 import dev.refundfence.engine.types.BatchPauseReason;
 import dev.refundfence.engine.types.BatchState;
@@ -120,6 +122,8 @@ class BundlesTest {
                         RejectionCode.EXCEEDS_REFUNDABLE,
                         RejectionCode.OPERATION_KEY_CANCELLED),
                 "rejected_because.");
+        assertHasMessages(MappingError.values(), "mapping.");
+        assertHasMessages(ResolutionResult.Obstacle.values(), "rejection.");
         assertHasMessages(LineVerdict.values(), "verdict.");
         assertHasMessages(LineWarning.values(), "warning.", "warning_advice.");
         assertHasMessages(LineResult.Outcome.values(), "line_outcome.");

@@ -40,7 +40,7 @@ import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandl
 @Tag("slow")
 class CallerAccessTest {
 
-    private static final String LIMITED = "limited to certain callers";
+    private static final String LIMITED = "limited to certain";
 
     /** Method, address and body of a request about {@code shop}, for each route that a limited operator may use. */
     private static final String REQUESTS = """
@@ -70,12 +70,14 @@ class CallerAccessTest {
             POST /desk/approvals/approve refund=outlet/x/$proposal/$effect
             POST /desk/approvals/reject refund=outlet/x/$proposal/$effect&reason=r
             GET /desk/many?cause=returned
+            POST /desk/many cause=returned&all=true
             POST /desk/many/decide cause=$cause&selected=shop/$review/$version&resolution=look_up_again&evidence=e&reason=r
             POST /desk/many/approve selected=$proposal/$effect
             POST /desk/many/results refund=shop/$review
             POST /desk/many/clear/returned selected=$returned&reason=r
             GET /desk/rejected?key=$rejected
             GET /desk/find?q=$rejected
+            POST /desk/rejected key=$rejected&all=true
             POST /desk/rejected/dismiss selected=shop/$rejected&reason=r
             GET /desk/batches
             POST /desk/batches/upload?caller=shop
@@ -164,7 +166,7 @@ class CallerAccessTest {
     @ParameterizedTest
     @MethodSource("requests")
     void operator_cannot_see_or_change_data_of_unassigned_shops(String template) {
-        String request = new Scene().fill(template);
+        String request = new Scene(desk).fill(template);
 
         Outcome outside = Outcome.of(outsider, request);
         Outcome inside = Outcome.of(insider, request);
@@ -216,7 +218,7 @@ class CallerAccessTest {
 
     @Test
     void forms_do_not_list_shops_that_the_operator_cannot_access() {
-        new Scene().fill("$payment");
+        new Scene(desk).fill("$payment");
 
         assertThat(List.of("/desk/batches/new", "/desk/find", "/desk/new-refund/provider"))
                 .allSatisfy(page -> assertThat(outsider.get(page).body()).doesNotContain(">shop<", "/desk/audit"));
@@ -272,15 +274,19 @@ class CallerAccessTest {
     }
 
     /** One payment of {@code shop}, with a refund in review, a refund that Ann has asked for, and whatever else a request names. */
-    private static final class Scene {
+    static final class Scene {
 
-        private final StoreFixture store = desk.store;
-        private final String payment = store.payment();
-        private final long review = store.inReview(payment).jobId();
-        private final String asked = payment.replace("pay", "asked");
+        private final StoreFixture store;
+        private final String payment;
+        private final long review;
+        private final String asked;
         private final Map<String, String> values = new HashMap<>();
 
-        Scene() {
+        Scene(DeskFixture desk) {
+            store = desk.store;
+            payment = store.payment();
+            review = store.inReview(payment).jobId();
+            asked = payment.replace("pay", "asked");
             var line = new RefundRequestService.OperatorRefund(
                     "shop", asked, payment, 100, "EUR", "goodwill", false, null, null);
             desk.context.getBean(RefundRequestService.class).request(Scope.ALL, line, RequestSource.operator("ann"));

@@ -31,7 +31,7 @@ import org.springframework.web.util.HtmlUtils;
  */
 public final class DeskClient {
 
-    private static final String FORM = "application/x-www-form-urlencoded";
+    static final String FORM = "application/x-www-form-urlencoded";
     private static final int MAX_REDIRECTS = 5;
 
     public final Map<String, String> cookies = new ConcurrentHashMap<>();

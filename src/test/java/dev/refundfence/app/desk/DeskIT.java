@@ -170,7 +170,7 @@ class DeskIT {
         List.of("desk-many-1", "desk-many-2").forEach(key -> scene.rejectedForNow(key, AMOUNT));
         bob.open("/desk")
                 .follow("Review in bulk for “Fix a problem, then resend")
-                .follow("none")
+                .press("Select none")
                 .toggle("desk-many-1")
                 .toggle("desk-many-2");
         decide(ann.open(scene.page("refund", "desk-many-2")), "Mark as failed", SAVE);
@@ -178,7 +178,7 @@ class DeskIT {
         assertThat(decide(bob, "Send the refund again", "Apply to selected"))
                 .contains("1 of 2 decisions saved", "desk-many-2 Not saved The refund or payment changed");
 
-        ann.open("/desk/many?cause=proposed&all=false").assertAccessible();
+        ann.open("/desk/many?cause=proposed").press("Select none").assertAccessible();
         assertThat(ann.page.getByLabel("desk-many-2").count())
                 .as("her own proposal")
                 .isZero();

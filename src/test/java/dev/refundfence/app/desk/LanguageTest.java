@@ -58,7 +58,7 @@ class LanguageTest {
     }
 
     @Test
-    void english_text_on_a_chinese_page_is_marked_as_english() {
+    void errors_on_a_chinese_page_are_in_chinese() {
         DeskClient ann = new DeskClient(desk).speaking("zh-TW").logIn("ann");
         DeskClient.Page form = ann.open(desk.page("refund", desk.failed()));
 
@@ -66,7 +66,7 @@ class LanguageTest {
         DeskClient.Page rejected =
                 form.send("/desk/decide", "resolution", "paid_another_way", "evidence", "", "reason", "checked");
         assertThat(rejected.text()).contains("未能儲存。請填寫佐證。");
-        assertThat(rejected.select("span[lang=en]").eachText()).contains("Evidence must not be empty.");
+        assertThat(rejected.select(".notice [lang=en]")).isEmpty();
         assertThat(form.decide("/desk/decide", "paid_another_way").text()).contains("您的決定已儲存");
         assertThat(ann.open("/desk/nowhere").text()).contains("找不到", "找不到這個頁面");
     }

@@ -3,9 +3,11 @@ package dev.refundfence.app.support;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.google.gson.JsonParser;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.BrowserType;
+import com.microsoft.playwright.CDPSession;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Playwright;
@@ -243,6 +245,26 @@ public final class DeskBrowser implements AutoCloseable {
     public DeskBrowser activate(Locator target) {
         clicks++;
         return pressEnterOn(target);
+    }
+
+    /** Double-clicks the button, and waits for the next page. Responses are delayed, so that the browser really submits the form twice. */
+    public DeskBrowser doubleClick(String button) {
+        CDPSession network = page.context().newCDPSession(page);
+        network.send("Network.enable");
+        network.send(
+                "Network.emulateNetworkConditions",
+                JsonParser.parseString("{offline: false, latency: 1000, downloadThroughput: -1, uploadThroughput: -1}")
+                        .getAsJsonObject());
+        AtomicInteger submissions = new AtomicInteger();
+        AtomicBoolean loaded = new AtomicBoolean();
+        page.onRequest(request -> submissions.addAndGet(request.method().equals("POST") ? 1 : 0));
+        page.onLoad(any -> loaded.set(true));
+        page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName(button))
+                .dblclick(new Locator.DblclickOptions().setDelay(80));
+        page.waitForCondition(loaded::get);
+        network.detach();
+        assertThat(submissions).hasValue(2);
+        return this;
     }
 
     private DeskBrowser pressEnterOn(Locator target) {

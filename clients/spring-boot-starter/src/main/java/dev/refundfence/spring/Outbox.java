@@ -1,6 +1,7 @@
 package dev.refundfence.spring;
 
 import dev.refundfence.client.TraceParent;
+import dev.refundfence.core.Truncate;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -335,7 +336,7 @@ final class Outbox {
                 "UPDATE refund_outbox SET rejected = rejected OR ?, problem = ?, waiting_since = COALESCE(waiting_since, ?), due_at = ?"
                         + WHERE_CLAIM_IS_CURRENT,
                 rejected,
-                problem.substring(0, Math.min(problem.length(), MAX_PROBLEM_LENGTH)),
+                Truncate.text(problem, MAX_PROBLEM_LENGTH),
                 now,
                 now + dueIn.toMillis(),
                 claim.kind(),

@@ -65,9 +65,9 @@ public record PendingUploads(Transactions transactions) {
         }
     }
 
-    /** Does nothing if the operator has no such file. */
-    public void delete(String operator, String id) {
-        deleteAll(isFile(operator, id));
+    /** Returns false if the operator has no such file. */
+    public boolean delete(String operator, String id) {
+        return deleteAll(isFile(operator, id));
     }
 
     /** Deletes what is older than {@link #LIFETIME}. */
@@ -75,13 +75,16 @@ public record PendingUploads(Transactions transactions) {
         deleteAll(IS_EXPIRED);
     }
 
-    private void deleteAll(Condition which) {
+    private boolean deleteAll(Condition which) {
+        boolean hasDeleted = false;
         while (transactions.read(tx -> tx.fetchExists(WAITING_FILES, which))) {
             transactions.write(tx -> tx.deleteFrom(WAITING_FILES)
                     .where(which)
                     .limit(PARTS_PER_DELETE)
                     .execute());
+            hasDeleted = true;
         }
+        return hasDeleted;
     }
 
     private static Condition isFile(String operator, String id) {

@@ -1,4 +1,4 @@
-/** The accounts of operators who use single sign-on. */
+/** The accounts of operators who use single sign-on, and the forms that operators have submitted. */
 @NullMarked
 package dev.refundfence.engine.login;
 

@@ -2,15 +2,25 @@ package dev.refundfence.engine.report;
 
 import static dev.refundfence.engine.db.Filters.equalIfGiven;
 import static dev.refundfence.engine.db.Filters.within;
+import static dev.refundfence.engine.schema.Tables.BATCHES;
+import static dev.refundfence.engine.schema.Tables.BATCH_LINES;
+import static dev.refundfence.engine.schema.Tables.BATCH_VERDICTS;
 import static dev.refundfence.engine.schema.Tables.OPERATOR_ACTIONS;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.db.OperatorActions;
 import dev.refundfence.engine.db.PageCursor;
 import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.db.Tx;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.jooq.Field;
+import org.jooq.Record;
+import org.jooq.Result;
+import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the log of everything that operators did, which {@link OperatorActions} writes. Newest first. Thread-safe. */
@@ -50,7 +60,7 @@ public record AuditLog(Transactions transactions) {
     }
 
     /**
-     * Selects entries. A null component selects all.
+     * Selects entries. A null component selects all. The case of {@code operator} does not matter.
      *
      * @param from inclusive
      * @param until exclusive
@@ -67,13 +77,84 @@ public record AuditLog(Transactions transactions) {
         Field<Instant> at = OPERATOR_ACTIONS.AT;
         return transactions.read(tx -> tx.selectFrom(OPERATOR_ACTIONS.forceIndex(chooseIndex(filter)))
                 .where(within(at, filter.from(), filter.until()))
-                .and(equalIfGiven(OPERATOR_ACTIONS.OPERATOR, filter.operator()))
+                .and(
+                        filter.operator() == null
+                                ? DSL.noCondition()
+                                : OPERATOR_ACTIONS.OPERATOR.in(spellingsOf(tx, filter.operator())))
                 .and(equalIfGiven(OPERATOR_ACTIONS.ACTION, filter.action()))
                 .and(equalIfGiven(OPERATOR_ACTIONS.OPERATION_KEY, filter.operationKey()))
                 .and(PageCursor.olderThan(after, at, OPERATOR_ACTIONS.ID))
                 .orderBy(at.desc(), OPERATOR_ACTIONS.ID.desc())
                 .limit(limit)
                 .fetchInto(Entry.class));
+    }
+
+    // Comparing in SQL would not use the index, which is case-sensitive. This query reads one index entry for each
+    // operator.
+    private static List<String> spellingsOf(Tx tx, String operator) {
+        return tx
+                .selectDistinct(OPERATOR_ACTIONS.OPERATOR)
+                .from(OPERATOR_ACTIONS.forceIndex("ix_operator_actions_operator"))
+                .fetch(OPERATOR_ACTIONS.OPERATOR)
+                .stream()
+                .filter(operator::equalsIgnoreCase)
+                .toList();
+    }
+
+    /** The line of a batch that lists an entry's operation key. Such a key is often a hash, which tells a reader nothing.
+     *
+     * @param line its position in the batch, from 1
+     * @param number its number in the file, as a spreadsheet shows it
+     */
+    public record Line(
+            long batchId,
+            int line,
+            long number,
+            @Nullable String orderNumber,
+            @Nullable String paymentId,
+            @Nullable Money amount) {}
+
+    /** The lines of these entries, by the entry's id. If several batches list a key, it is the last that was uploaded before the action. */
+    public Map<Long, Line> linesOf(List<Entry> entries) {
+        List<String> keys = entries.stream()
+                .flatMap(entry -> Stream.ofNullable(entry.operationKey()))
+                .toList();
+        Map<String, Result<Record>> rowsByKey = transactions.read(tx -> tx.select(List.of(
+                        BATCHES.CALLER,
+                        BATCHES.CREATED_AT,
+                        BATCH_VERDICTS.asterisk(),
+                        BATCH_LINES.FILE_LINE,
+                        BATCH_LINES.ORDER_NUMBER))
+                .from(BATCH_VERDICTS.forceIndex("ix_batch_verdicts_refund_key"))
+                .straightJoin(BATCHES)
+                .on(BATCHES.ID.eq(BATCH_VERDICTS.BATCH_ID))
+                .straightJoin(BATCH_LINES)
+                .on(BATCH_LINES.BATCH_ID.eq(BATCH_VERDICTS.BATCH_ID), BATCH_LINES.LINE.eq(BATCH_VERDICTS.LINE))
+                .where(BATCH_VERDICTS.REFUND_KEY.in(keys))
+                .orderBy(BATCH_VERDICTS.BATCH_ID.desc(), BATCH_VERDICTS.LINE)
+                .fetchGroups(BATCH_VERDICTS.REFUND_KEY));
+        Map<Long, Line> lines = new HashMap<>();
+        for (Entry entry : entries) {
+            Stream.ofNullable(rowsByKey.get(entry.operationKey()))
+                    .flatMap(List::stream)
+                    .filter(row -> row.get(BATCHES.CALLER).equals(entry.caller())
+                            && !row.get(BATCHES.CREATED_AT).isAfter(entry.at()))
+                    .findFirst()
+                    .ifPresent(row -> lines.put(entry.id(), toLine(row)));
+        }
+        return lines;
+    }
+
+    private static Line toLine(Record row) {
+        Long minor = row.get(BATCH_VERDICTS.AMOUNT_MINOR);
+        String currency = row.get(BATCH_VERDICTS.CURRENCY);
+        return new Line(
+                row.get(BATCH_VERDICTS.BATCH_ID),
+                row.get(BATCH_VERDICTS.LINE),
+                row.get(BATCH_LINES.FILE_LINE),
+                row.get(BATCH_LINES.ORDER_NUMBER),
+                row.get(BATCH_VERDICTS.PAYMENT_ID),
+                minor == null || currency == null ? null : new Money(minor, currency));
     }
 
     // The index is forced, because otherwise the server may read and sort the whole log.

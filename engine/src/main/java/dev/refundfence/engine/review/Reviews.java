@@ -10,6 +10,7 @@ import static dev.refundfence.engine.schema.Tables.REVIEW_RESOLUTIONS;
 import dev.refundfence.core.Caller;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
+import dev.refundfence.core.Truncate;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.PageCursor;
 import dev.refundfence.engine.db.Scope;
@@ -52,7 +53,10 @@ public final class Reviews {
 
     public static final List<SelectFieldOrAsterisk> OBSERVATION_COLUMNS = List.of(
             PROVIDER_OBSERVATIONS.asterisk().except(PROVIDER_OBSERVATIONS.PAYLOAD),
-            DSL.left(PROVIDER_OBSERVATIONS.PAYLOAD, MAX_PAYLOAD_LENGTH).as("payload"));
+            // One more character shows whether the last grapheme cluster is whole.
+            DSL.left(PROVIDER_OBSERVATIONS.PAYLOAD, MAX_PAYLOAD_LENGTH + 1)
+                    .convertFrom(start -> Truncate.textOrNull(start, MAX_PAYLOAD_LENGTH))
+                    .as("payload"));
 
     /** The {@link OpenReview#reason} of a refund that is not sent until an operator approves it. */
     public static final String HELD_APPROVAL = new WaitsFor.Held(HoldReason.APPROVAL).word();

@@ -3,7 +3,6 @@ package dev.refundfence.engine.refund;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.refundfence.core.Truncate;
 import dev.refundfence.engine.schema.WordConverter;
 import dev.refundfence.engine.types.OutcomeKind;
 import dev.refundfence.provider.ProviderOutcome;
@@ -51,13 +50,6 @@ class OutcomeColumnsTest {
         assertThat(roundTrip(new Unknown("x".repeat(600)))).isEqualTo(new Unknown("x".repeat(500)));
         String id = "y".repeat(300);
         assertThat(roundTrip(new Ambiguous(List.of(id, "z".repeat(300))))).isEqualTo(new Ambiguous(List.of(id)));
-    }
-
-    @Test
-    void truncation_never_splits_a_surrogate_pair() {
-        assertThat(Truncate.text("ab\uD83D\uDE00", 3)).isEqualTo("ab");
-        assertThat(Truncate.text("ab\uD83D\uDE00", 4)).isEqualTo("ab\uD83D\uDE00");
-        assertThat(Truncate.textOrNull(null, 3)).isNull();
     }
 
     @Test

@@ -1,13 +1,17 @@
 package dev.refundfence.core;
 
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Truncates external text to fit its column, so that a long message cannot make a write fail. Never splits a surrogate pair. */
+/** Truncates external text to fit its column, so that a long message cannot make a write fail. Lengths are in UTF-16 units, and a cut never splits a grapheme cluster, such as a flag or a letter with its accent. */
 public final class Truncate {
 
     // The width of the database column that stores a provider's status code.
     private static final int MAX_CODE_LENGTH = 64;
     private static final int MAX_EXCERPT_LENGTH = 4_000;
+
+    private static final Pattern GRAPHEME_CLUSTER = Pattern.compile("\\X");
 
     private Truncate() {}
 
@@ -30,7 +34,17 @@ public final class Truncate {
         if (text.length() <= length) {
             return text;
         }
-        int end = Character.isHighSurrogate(text.charAt(length - 1)) ? length - 1 : length;
+        Matcher cluster = GRAPHEME_CLUSTER.matcher(text);
+        int end = 0;
+        while (cluster.find() && cluster.end() <= length) {
+            end = cluster.end();
+        }
         return text.substring(0, end);
+    }
+
+    /** Like {@link #text}, for display: a shortened text ends with an ellipsis, which counts towards the length. Empty for null. */
+    public static String abbreviate(@Nullable String text, int length) {
+        String whole = text == null ? "" : text;
+        return whole.length() <= length ? whole : text(whole, length - 1) + "…";
     }
 }

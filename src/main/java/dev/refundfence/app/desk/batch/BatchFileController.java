@@ -4,9 +4,9 @@ import static dev.refundfence.app.desk.page.Messages.message;
 
 import dev.refundfence.app.batch.BatchFileService;
 import dev.refundfence.app.batch.BatchFileService.Received;
-import dev.refundfence.app.batch.BatchProblem;
 import dev.refundfence.app.batch.ExportSummary;
 import dev.refundfence.app.batch.InvalidFileException;
+import dev.refundfence.app.batch.MappingError;
 import dev.refundfence.app.desk.page.CsvExports;
 import dev.refundfence.app.desk.page.CurrentUser;
 import dev.refundfence.app.desk.page.DeskProblem;
@@ -130,7 +130,9 @@ public class BatchFileController {
             RedirectAttributes redirect)
             throws IOException {
         if (discard) {
-            files.deleteWaitingFile(user.name(), file);
+            if (!files.deleteWaitingFile(user.name(), file)) {
+                throw fileIsGone();
+            }
             Notice.flashSuccess(redirect, message("export.discarded"));
             return "redirect:/desk/batches/new";
         }
@@ -172,13 +174,14 @@ public class BatchFileController {
     }
 
     private static Notice notice(InvalidFileException rejected) {
+        MappingError error = rejected.mappingError();
+        if (error != null) {
+            return Notice.rejection(message("mapping." + error.word()));
+        }
         Message why = new Message(
                 Message.translatedSummary(rejected.code().word()),
                 Message.toSentence(String.valueOf(rejected.getMessage())));
-        return Notice.rejection(
-                rejected.code() == BatchProblem.MAPPING_INVALID
-                        ? why
-                        : why.prefixedWith(message("batch_upload.rejected")));
+        return Notice.rejection(why.prefixedWith(message("batch_upload.rejected")));
     }
 
     private static ProblemException fileIsGone() {

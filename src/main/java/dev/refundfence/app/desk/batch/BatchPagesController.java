@@ -257,7 +257,10 @@ class BatchPagesController {
             CurrentUser user,
             RedirectAttributes redirect) {
         CommandResult result = batches.start(id, Actor.operator(user.scope(), user.name()), digest, confirm);
-        return redirectWithNotice(id, result, message("batch.approved"), redirect);
+        boolean isColleagues = result instanceof CommandResult.Done(Batch batch)
+                && !user.name().equals(batch.approvedBy());
+        return redirectWithNotice(
+                id, result, isColleagues ? message("batch.done_before") : message("batch.approved"), redirect);
     }
 
     @GetMapping("/desk/batch/pause")
@@ -271,7 +274,8 @@ class BatchPagesController {
     @PreAuthorize("hasAnyRole('REVIEWER', 'APPROVER')")
     @CallerScoped
     String pause(@RequestParam long id, CurrentUser user, RedirectAttributes redirect) {
-        return redirectWithNotice(id, batches.pause(id, Actor.operator(user.scope(), user.name())), null, redirect);
+        return redirectAfterChangeOfState(
+                id, batches.pause(id, Actor.operator(user.scope(), user.name())), user, redirect);
     }
 
     /**
@@ -287,7 +291,8 @@ class BatchPagesController {
             Notice.flashRejection(redirect, message("batch.paused_again"));
             return redirectToBatch(id);
         }
-        return redirectWithNotice(id, batches.resume(id, Actor.operator(user.scope(), user.name())), null, redirect);
+        return redirectAfterChangeOfState(
+                id, batches.resume(id, Actor.operator(user.scope(), user.name())), user, redirect);
     }
 
     @PostMapping("/desk/batch/topped-up")
@@ -326,7 +331,10 @@ class BatchPagesController {
             CurrentUser user,
             RedirectAttributes redirect) {
         String how = ResolutionBody.requireText("reason", reason.strip());
-        return redirectWithNotice(id, batches.markHandled(user.scope(), id, user.name(), seen, how), null, redirect);
+        String done = findOrThrow(user.scope(), id).unhandledLines() == 0
+                ? message("batch.done_before")
+                : message("batch.handled");
+        return redirectWithNotice(id, batches.markHandled(user.scope(), id, user.name(), seen, how), done, redirect);
     }
 
     @GetMapping("/desk/batch/cancel")
@@ -354,8 +362,16 @@ class BatchPagesController {
             return "redirect:/desk/batch/cancel?id=" + id;
         }
         String why = ResolutionBody.requireText("reason", reason.strip());
-        return redirectWithNotice(
-                id, batches.cancel(id, Actor.operator(user.scope(), user.name()), why), null, redirect);
+        return redirectAfterChangeOfState(
+                id, batches.cancel(id, Actor.operator(user.scope(), user.name()), why), user, redirect);
+    }
+
+    /** The page shows the new state, so a notice is needed only if somebody else had already brought it about. */
+    private static String redirectAfterChangeOfState(
+            long id, CommandResult result, CurrentUser user, RedirectAttributes redirect) {
+        boolean isColleagues = result instanceof CommandResult.Done(Batch batch)
+                && !batch.changedBy().equals(user.name());
+        return redirectWithNotice(id, result, isColleagues ? message("batch.done_before") : null, redirect);
     }
 
     private static String redirectWithNotice(

@@ -97,7 +97,11 @@ class LinePageController {
         CancellationResult answer = withdrawals.withdrawLine(user.scope(), id, line, user.name(), why);
         if (answer instanceof CancellationResult.Cancelled
                 || answer instanceof CancellationResult.CancelledBeforeRequest) {
-            Notice.flashSuccess(redirect, message("line.was_withdrawn"));
+            Notice.flashSuccess(
+                    redirect,
+                    found.status() == FoundLine.Status.WITHDRAWN
+                            ? message("line.withdrawn_before")
+                            : message("line.was_withdrawn"));
         } else if (answer instanceof CancellationResult.InProgress) {
             Notice.flashRejection(redirect, message("line.in_progress"));
         } else {

@@ -108,15 +108,21 @@ public final class DeskSessions implements SessionRepository<Session>, HttpSessi
         readTransaction.setReadOnly(true);
 
         var attributes = new GenericConversionService();
-        attributes.addConverter(Object.class, byte[].class, value -> cipher.encrypt(SERIALIZER.convert(value)));
-        attributes.addConverter(byte[].class, Object.class, this::decryptAttribute);
+        attributes.addConverter(Object.class, byte[].class, this::encrypt);
+        attributes.addConverter(byte[].class, Object.class, this::decrypt);
         jdbc = new JdbcIndexedSessionRepository(sql, writeTransaction);
         jdbc.setConversionService(attributes);
         jdbc.setDefaultMaxInactiveInterval(properties.desk().idleTimeout());
         new MySqlJdbcIndexedSessionRepositoryCustomizer().customize(jdbc);
     }
 
-    private @Nullable Object decryptAttribute(byte[] stored) {
+    /** Serializes and encrypts a value with the sessions' key. */
+    public byte[] encrypt(Object value) {
+        return cipher.encrypt(SERIALIZER.convert(value));
+    }
+
+    /** Reverses {@link #encrypt}; null if the bytes are unreadable. */
+    public @Nullable Object decrypt(byte[] stored) {
         try {
             return new DeserializingConverter(DeskSessions.class.getClassLoader()).convert(cipher.decrypt(stored));
         } catch (RuntimeException unreadable) {

@@ -12,6 +12,8 @@ import org.springframework.http.ResponseCookie;
 /** The desk's cookies. Browsers send them only to {@code /desk}, and not with another site's forms. */
 public enum DeskCookie {
     SESSION("desk-session"),
+    /** Names the form whose notice the next page shows, after that form was submitted again. */
+    REPEATED_FORM("desk-repeated-form"),
 
     /** The user's time zone. desk.js sets it too, to the browser's zone. */
     ZONE("desk-zone"),

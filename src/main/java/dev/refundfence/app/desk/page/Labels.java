@@ -3,6 +3,7 @@ package dev.refundfence.app.desk.page;
 import static dev.refundfence.app.desk.page.Messages.message;
 
 import dev.refundfence.core.Money;
+import dev.refundfence.core.Truncate;
 import dev.refundfence.engine.batch.Batch;
 import dev.refundfence.engine.batch.BatchLine;
 import dev.refundfence.engine.batch.FoundLine;
@@ -31,6 +32,8 @@ import tools.jackson.databind.json.JsonMapper;
 /** Builds labels in the current user's language. Templates call the public methods as {@code @labels}. */
 @Component("labels")
 public final class Labels {
+
+    private static final int MAX_CELL_LENGTH = 100;
 
     private static final int MAX_SELLERS_NAMED = 10;
 
@@ -213,7 +216,7 @@ public final class Labels {
                 .filter(batch.header()::contains)
                 .map(column -> line.cells().get(batch.header().indexOf(column)))
                 .filter(cell -> !cell.isEmpty())
-                .map(StringUtils::truncate)
+                .map(cell -> Truncate.abbreviate(cell, MAX_CELL_LENGTH))
                 .findFirst()
                 .orElse("");
     }

@@ -2,12 +2,12 @@ package dev.refundfence.app.desk.page;
 
 import static dev.refundfence.app.desk.page.Messages.message;
 
+import dev.refundfence.app.operator.OperatorProblem;
 import dev.refundfence.app.operator.RefundRequestService.RequestResult;
 import dev.refundfence.core.Money;
 import dev.refundfence.http.ProblemException;
 import java.io.Serializable;
 import java.time.Duration;
-import java.util.Objects;
 import org.springframework.util.StringUtils;
 
 /**
@@ -23,9 +23,14 @@ public record Message(String text, String english) implements Serializable {
     }
 
     public static Message of(ProblemException problem) {
-        return DeskProblem.isDeskProblem(problem)
-                ? of(problem.detail())
-                : new Message(translatedSummary(problem.code()), toSentence(problem.detail()));
+        return DeskProblem.isDeskProblem(problem) ? of(problem.detail()) : ofCode(problem.code(), problem.detail());
+    }
+
+    /** The desk's own words for an error code of the API. The API's detail names JSON fields, so it is shown only if there are none. */
+    public static Message ofCode(String code, String detail) {
+        return Messages.exists("rejection." + code)
+                ? of(message("rejection." + code))
+                : new Message(translatedSummary(code), toSentence(detail));
     }
 
     /** Why a request for a refund is rejected, and what to do. */
@@ -40,22 +45,14 @@ public record Message(String text, String english) implements Serializable {
         String code = String.valueOf(rejected.code());
         return Messages.exists("request." + code)
                 ? of(message("request." + code))
-                : new Message(translatedSummary(code), toSentence(String.valueOf(rejected.detail())));
+                : ofCode(code, String.valueOf(rejected.detail()));
     }
 
-    /** Like {@link #of(ProblemException)}, but not capitalized, so that it can follow a colon. */
-    public static Message ofUncapitalized(ProblemException problem) {
-        return DeskProblem.isDeskProblem(problem)
-                ? of(problem)
-                : new Message(translatedSummary(problem.code()), problem.detail() + ".");
-    }
-
-    /** Why an operator's action is rejected. Common error codes have a translated message, and the others show their detail. */
+    /** Why an operator's action is rejected, and when it will be possible. */
     public static Message rejection(ProblemException rejected, CurrentUser user) {
-        String code = rejected.code();
-        Duration wait = Objects.requireNonNullElse(rejected.retryAfter(), Duration.ZERO);
-        return Messages.exists("rejection." + code)
-                ? of(message("rejection." + code, user.duration(wait.plusSeconds(1))))
+        Duration wait = rejected.retryAfter();
+        return wait != null && rejected.code().equals(OperatorProblem.TOO_EARLY.word())
+                ? of(message("form.too_early", user.duration(wait.plusSeconds(1))))
                 : of(rejected);
     }
 

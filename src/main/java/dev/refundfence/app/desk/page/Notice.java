@@ -6,13 +6,36 @@ import java.util.List;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
 /** The success or rejection of a form, shown at the top of the next page, and only once. */
-public record Notice(boolean success, List<Message> parts) implements Serializable {
+public record Notice(Kind kind, List<Message> parts) implements Serializable {
 
     /** The name of the model attribute that the layout shows. */
     public static final String ATTRIBUTE = "notice";
 
+    public enum Kind {
+        SUCCESS,
+        /** Some of the selected items were changed, and others were rejected. */
+        PARTIAL,
+        /** Nothing was changed, so the same form may be submitted again. */
+        REJECTION;
+
+        public static Kind of(long changed, long rejected) {
+            if (rejected == 0) {
+                return SUCCESS;
+            }
+            return changed == 0 ? REJECTION : PARTIAL;
+        }
+    }
+
+    public Notice(Kind kind, String text) {
+        this(kind, List.of(Message.of(text)));
+    }
+
     public Notice(boolean success, String text) {
-        this(success, List.of(Message.of(text)));
+        this(success ? Kind.SUCCESS : Kind.REJECTION, text);
+    }
+
+    public boolean success() {
+        return kind == Kind.SUCCESS;
     }
 
     public static void flashSuccess(RedirectAttributes redirect, String text) {
@@ -38,7 +61,7 @@ public record Notice(boolean success, List<Message> parts) implements Serializab
     }
 
     public static Notice rejection(Message why) {
-        return new Notice(false, List.of(why));
+        return new Notice(Kind.REJECTION, List.of(why));
     }
 
     public static Notice rejection(String text) {

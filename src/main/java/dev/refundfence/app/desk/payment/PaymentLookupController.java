@@ -99,13 +99,14 @@ class PaymentLookupController {
             case RegistrationResult.AlreadyRegistered(StoredPayment stored) ->
                 redirectToPayment(stored.payment(), "lookup.known", user, redirect);
             case RegistrationResult.Rejected(RejectionCode code, String message) ->
-                showFormWithRejection(
-                        user.scope(), form, new Message(advice(code), Message.toSentence(message)), model);
+                showFormWithRejection(user.scope(), form, advice(code, message), model);
         };
     }
 
-    private static String advice(RejectionCode code) {
-        return Messages.firstOf("lookup." + code.word(), "problem." + code.word(), "problem.other");
+    private static Message advice(RejectionCode code, String detail) {
+        return Messages.exists("lookup." + code.word())
+                ? Message.of(message("lookup." + code.word()))
+                : Message.ofCode(code.word(), detail);
     }
 
     private static String redirectToPayment(

@@ -6,6 +6,7 @@ import dev.refundfence.app.desk.page.CurrentUser;
 import dev.refundfence.app.desk.page.Labels;
 import dev.refundfence.app.desk.refund.RefundViewModel.Background;
 import dev.refundfence.core.Money;
+import dev.refundfence.core.Truncate;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.report.RefundDetails;
 import dev.refundfence.engine.report.RefundDetails.Claim;
@@ -160,7 +161,7 @@ public final class Timeline {
                 : null;
 
         String detail = join(" · ", amount, seen.providerRefundId());
-        String payload = withPayload ? StringUtils.truncate(seen.payload(), MAX_PAYLOAD_LENGTH) : null;
+        String payload = withPayload ? Truncate.abbreviate(seen.payload(), MAX_PAYLOAD_LENGTH) : null;
         String explanation = Objects.requireNonNullElse(seen.reason(), "");
         events.add(new Event(seen.receivedAt(), tone, title, detail, explanation, join("\n", seen.detail(), payload)));
     }

@@ -5,6 +5,7 @@ import dev.refundfence.app.desk.page.CurrentUser;
 import dev.refundfence.app.desk.page.DayRange;
 import dev.refundfence.app.desk.page.ListFilters;
 import dev.refundfence.app.settings.RefundsProperties;
+import dev.refundfence.core.Money;
 import dev.refundfence.csv.CsvWriter;
 import dev.refundfence.engine.db.OperatorActions;
 import dev.refundfence.engine.report.AuditLog;
@@ -15,6 +16,7 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.security.access.prepost.PreAuthorize;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -72,6 +74,7 @@ class AuditLogController {
                 .addAttribute("actions", ACTIONS)
                 .addAttribute("operators", operators)
                 .addAttribute("entries", entries.stream().limit(PAGE_SIZE).toList())
+                .addAttribute("lines", log.linesOf(entries))
                 .addAttribute("isFirst", given.after() == null)
                 .addAttribute(
                         "older",
@@ -92,25 +95,35 @@ class AuditLogController {
         exports.export(user, "audit-log", query, response, CSV_COLUMNS, csv -> {
             List<Entry> batch = log.page(filter, null, EXPORT_PAGE_SIZE);
             while (!batch.isEmpty()) {
-                batch.forEach(entry -> writeRow(csv, entry, days.zone()));
+                Map<Long, AuditLog.Line> withdrawn = log.linesOf(batch.stream()
+                        .filter(entry -> entry.action().equals(OperatorActions.Kind.WITHDRAW_LINE.word()))
+                        .toList());
+                batch.forEach(entry -> writeRow(csv, entry, withdrawn.get(entry.id()), days.zone()));
                 batch = log.page(filter, batch.getLast().cursor(), EXPORT_PAGE_SIZE);
             }
         });
     }
 
-    private static void writeRow(CsvWriter csv, Entry entry, ZoneId zone) {
+    /** {@code withdrawn} is the line that the action has cancelled; null for other actions. */
+    private static void writeRow(CsvWriter csv, Entry entry, AuditLog.@Nullable Line withdrawn, ZoneId zone) {
+        Money amount = withdrawn == null ? entry.amount() : withdrawn.amount();
         csv.row(
                 CsvExports.time(entry.at(), zone),
                 entry.operator(),
                 entry.action(),
-                entry.detail(),
+                withdrawn == null ? entry.detail() : describe(withdrawn),
                 entry.caller(),
                 entry.operationKey(),
-                CsvExports.amount(entry.amount()),
-                entry.amount() == null ? null : entry.amount().currency(),
+                CsvExports.amount(amount),
+                amount == null ? null : amount.currency(),
                 entry.reason(),
                 entry.evidence(),
-                entry.paymentId());
+                withdrawn == null ? entry.paymentId() : withdrawn.paymentId());
+    }
+
+    private static String describe(AuditLog.Line line) {
+        return "batch " + line.batchId() + ", line " + line.number()
+                + (line.orderNumber() == null ? "" : ", order " + line.orderNumber());
     }
 
     private static AuditLog.Filter toLogFilter(ListFilters query, DayRange days) {

@@ -11,17 +11,20 @@ import dev.refundfence.app.desk.review.HeldRefunds.HeldRefund;
 import dev.refundfence.app.desk.review.HeldRefunds.ShownProposal;
 import dev.refundfence.app.operator.CallerScoped;
 import dev.refundfence.app.operator.ReviewService;
+import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.batch.LineSearch;
 import dev.refundfence.engine.report.RefundDetails.Refund;
 import dev.refundfence.engine.report.RefundQueries;
 import dev.refundfence.engine.review.Reviews;
+import dev.refundfence.engine.types.ProposalStatus;
 import dev.refundfence.http.ProblemException;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.springframework.security.access.prepost.PreAuthorize;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -45,9 +48,16 @@ class ApprovalController {
     private final RefundQueries refunds;
     private final HeldRefunds heldRefunds;
     private final LineSearch lines;
+    private final Reviews reviews;
 
-    ApprovalController(ReviewService reviewService, RefundQueries refunds, HeldRefunds heldRefunds, LineSearch lines) {
+    ApprovalController(
+            ReviewService reviewService,
+            RefundQueries refunds,
+            HeldRefunds heldRefunds,
+            LineSearch lines,
+            Reviews reviews) {
         this.lines = lines;
+        this.reviews = reviews;
         this.reviewService = reviewService;
         this.refunds = refunds;
         this.heldRefunds = heldRefunds;
@@ -109,7 +119,7 @@ class ApprovalController {
     }
 
     /** Approves or rejects the selected refunds. Each is decided by itself, so one rejection does not stop the others. */
-    private static String decideSelected(
+    private String decideSelected(
             HttpServletRequest form,
             boolean approves,
             CurrentUser user,
@@ -124,23 +134,41 @@ class ApprovalController {
         }
         List<Message> rejections = new ArrayList<>();
         String next = LIST_PATH;
-        for (String refund : chosen) {
-            ShownProposal seen = ShownProposal.parse(refund);
+        int decidedBefore = 0;
+        List<ShownProposal> selected =
+                Stream.of(chosen).distinct().map(ShownProposal::parse).toList();
+        for (ShownProposal seen : selected) {
+            boolean wasDecided = reviews.proposals(user.scope(), List.of(seen.proposal())).stream()
+                    .anyMatch(ApprovalController::isDecided);
             try {
 
                 next = form.getParameter("alone") == null ? LIST_PATH : user.refundLink(seen.caller(), seen.key());
                 decision.accept(seen);
+                decidedBefore += wasDecided ? 1 : 0;
             } catch (ProblemException rejected) {
                 String which = message(approves ? "approvals.not_approved" : "approvals.not_rejected", seen.key());
-                rejections.add(Message.ofUncapitalized(rejected).prefixedWith(which));
+                Message why =
+                        wasDecided ? Message.of(message("approvals.not_open")) : Message.rejection(rejected, user);
+                rejections.add(why.prefixedWith(which));
             }
         }
-        int count = chosen.length - rejections.size();
+        int count = selected.size() - rejections.size() - decidedBefore;
         List<Message> parts = new ArrayList<>(rejections);
+        if (decidedBefore > 0) {
+            parts.addFirst(Message.of(message("approvals.done_before", decidedBefore)));
+        }
         if (count > 0) {
             parts.addFirst(Message.of(message(approves ? "approvals.approved" : "approvals.rejected", count)));
         }
-        redirect.addFlashAttribute(Notice.ATTRIBUTE, new Notice(rejections.isEmpty(), parts));
+        redirect.addFlashAttribute(Notice.ATTRIBUTE, new Notice(Notice.Kind.of(count, rejections.size()), parts));
         return "redirect:" + next;
+    }
+
+    /** The engine answers a repeated approval or rejection like the first, so only the earlier status tells them apart. */
+    static boolean isDecided(Reviews.ProposalSummary proposal) {
+        return switch (LowerCaseEnum.parse(ProposalStatus.class, proposal.status())) {
+            case WAITING, REQUESTED -> false;
+            case APPLIED, REJECTED, OUTDATED -> true;
+        };
     }
 }

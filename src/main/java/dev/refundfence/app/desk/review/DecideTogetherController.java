@@ -26,6 +26,7 @@ import dev.refundfence.engine.report.RefundDetails.Refund;
 import dev.refundfence.engine.report.WorkList;
 import dev.refundfence.engine.review.Reviews;
 import dev.refundfence.engine.review.Reviews.OpenReview;
+import dev.refundfence.engine.review.Reviews.ProposalSummary;
 import dev.refundfence.engine.review.rules.ReviewState;
 import dev.refundfence.engine.review.rules.Subject;
 import dev.refundfence.engine.types.Resolution;
@@ -35,6 +36,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.regex.MatchResult;
@@ -96,10 +98,20 @@ class DecideTogetherController {
     /**
      * The outcome of the form's decision for one of the selected refunds.
      *
-     * @param awaitsApproval whether the decision still needs a second operator's approval
      * @param explanation the outcome or the rejection in words; empty when the results page is only refreshed
      */
-    record Result(String caller, String key, boolean saved, boolean awaitsApproval, Message explanation) {}
+    record Result(String caller, String key, Status status, Message explanation) {
+        enum Status {
+            REJECTED,
+            APPLIED,
+            AWAITS_APPROVAL,
+            APPROVED_BEFORE
+        }
+
+        public boolean saved() {
+            return status != Status.REJECTED;
+        }
+    }
 
     /** A row of the results page. {@code refund} is the refund's current state; null if there is no such refund. */
     record ResultRow(Result result, @Nullable Refund refund) {}
@@ -155,12 +167,24 @@ class DecideTogetherController {
     ModelAndView form(
             @RequestParam String cause,
             @RequestParam @Nullable Long batch,
-            @RequestParam @Nullable Boolean all,
             @RequestParam(defaultValue = "") String only,
             CurrentUser user) {
         return formPage(new Form(cause, batch, List.of(only), "", "", ""), user)
-                .addObject("all", !Boolean.FALSE.equals(all) && only.isEmpty())
-                .addObject("withMoneyLines", Boolean.TRUE.equals(all));
+                .addObject("all", only.isEmpty())
+                .addObject("withMoneyLines", false);
+    }
+
+    /** Shows the form again with all rows or none selected, and changes nothing. It is a POST so that it keeps what was typed. */
+    @PostMapping("/desk/many")
+    @PreAuthorize("hasRole('VIEWER')")
+    @CallerScoped
+    ModelAndView select(
+            @RequestParam String cause,
+            @RequestParam boolean all,
+            @ModelAttribute("typed") Form typed,
+            CurrentUser user) {
+        Form form = new Form(cause, typed.batch(), List.of(), typed.resolution(), typed.evidence(), typed.reason());
+        return formPage(form, user).addObject("all", all).addObject("withMoneyLines", all);
     }
 
     @PostMapping("/desk/many/decide")
@@ -232,19 +256,23 @@ class DecideTogetherController {
             return resultsPageWithSummary(
                     user.scope(),
                     reviews.proposals(user.scope(), List.copyOf(effects.keySet())).stream()
-                            .map(proposal -> tryDecision(
-                                    proposal.caller(),
-                                    Objects.requireNonNullElse(
-                                            proposal.operationKey(),
-                                            message("common.about_payment", String.valueOf(proposal.paymentId()))),
-                                    user,
-                                    () -> service.approve(
-                                            user.scope(),
-                                            proposal.id(),
-                                            effects.getOrDefault(proposal.id(), ""),
-                                            user.name())))
+                            .map(proposal -> approveOne(proposal, effects.getOrDefault(proposal.id(), ""), user))
                             .toList());
         });
+    }
+
+    private Result approveOne(ProposalSummary proposal, String effect, CurrentUser user) {
+        String key = Objects.requireNonNullElse(
+                proposal.operationKey(), message("common.about_payment", proposal.paymentId()));
+        Result result = tryDecision(
+                proposal.caller(), key, user, () -> service.approve(user.scope(), proposal.id(), effect, user.name()));
+        return result.saved() && ApprovalController.isDecided(proposal)
+                ? new Result(
+                        proposal.caller(),
+                        key,
+                        Result.Status.APPROVED_BEFORE,
+                        Message.of(message("many.approved_before")))
+                : result;
     }
 
     @PostMapping("/desk/many/clear/{cause:returned|unpaid|balance_changed|orphans|events}")
@@ -272,11 +300,11 @@ class DecideTogetherController {
                             reason);
             };
             LOG.info("{} inbox entries of type {} were cleared", done, cause);
-            int skipped = form.selected().size() - done;
+            int skipped = Set.copyOf(form.selected()).size() - done;
             Notice.flashSuccess(
                     redirect,
                     Messages.joinSentences(
-                            message("many.done", form.selected().size()),
+                            done == 0 ? "" : message("many.done", done),
                             skipped == 0 ? "" : message("many.skipped", skipped)));
             return new ModelAndView("redirect:/desk");
         });
@@ -293,11 +321,11 @@ class DecideTogetherController {
         try {
             ReviewService.Outcome outcome = decision.get();
             LOG.info("Resolution {} about {}/{}: {}", outcome.id(), caller, key, outcome.status());
-            boolean waits = !outcome.status().equals("applied");
-            return new Result(
-                    caller, key, true, waits, Message.of(waits ? message("many.waits") : message("many.applied")));
+            return outcome.status().equals("applied")
+                    ? new Result(caller, key, Result.Status.APPLIED, Message.of(message("many.applied")))
+                    : new Result(caller, key, Result.Status.AWAITS_APPROVAL, Message.of(message("many.waits")));
         } catch (ProblemException rejected) {
-            return new Result(caller, key, false, false, Message.rejection(rejected, user));
+            return new Result(caller, key, Result.Status.REJECTED, Message.rejection(rejected, user));
         }
     }
 
@@ -314,17 +342,25 @@ class DecideTogetherController {
                         .limit(BulkForms.MAX_ROWS)
                         .map(refund -> (refund + "/").split("/", -1))
                         .filter(parts -> Caller.isValid(parts[0]) && OperationKey.isValid(parts[1]))
-                        .map(parts -> new Result(parts[0], parts[1], true, false, Message.of("")))
+                        .map(parts -> new Result(parts[0], parts[1], Result.Status.APPLIED, Message.of("")))
                         .toList());
     }
 
     private ModelAndView resultsPageWithSummary(Scope scope, List<Result> results) {
         long rejected = results.stream().filter(result -> !result.saved()).count();
+        long before = results.stream()
+                .filter(result -> result.status() == Result.Status.APPROVED_BEFORE)
+                .count();
+        long saved = results.size() - rejected - before;
         String text = Messages.joinSentences(
-                message("many.saved", results.size() - rejected, results.size()),
-                results.stream().anyMatch(Result::awaitsApproval) ? message("many.ask_colleague") : "",
+                message("many.saved", saved, results.size()),
+                before == 0 ? "" : message("many.saved_before", before),
+                results.stream().anyMatch(result -> result.status() == Result.Status.AWAITS_APPROVAL)
+                        ? message("many.ask_colleague")
+                        : "",
                 rejected == 0 ? "" : message("many.others_first"));
-        return resultsPage(scope, results).addObject(Notice.ATTRIBUTE, new Notice(rejected == 0, text));
+        return resultsPage(scope, results)
+                .addObject(Notice.ATTRIBUTE, new Notice(Notice.Kind.of(saved, rejected), text));
     }
 
     private ModelAndView resultsPage(Scope scope, List<Result> results) {

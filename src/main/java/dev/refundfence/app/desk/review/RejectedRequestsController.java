@@ -22,8 +22,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.security.access.prepost.PreAuthorize;
 import org.springframework.stereotype.Controller;
-import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestMethod;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.ModelAndView;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
@@ -50,8 +51,10 @@ class RejectedRequestsController {
         return PATH + "?caller=" + CurrentUser.encode(caller) + "&code=" + CurrentUser.encode(code);
     }
 
-    /** An empty filter matches everything. {@code from} is the number of rows to skip, and {@code all} selects every row. */
-    @GetMapping(PATH)
+    /** An empty filter matches everything. {@code from} is the number of rows to skip, and {@code all} selects every row. The button for that is a POST, which changes nothing, so that the typed reason is kept. */
+    @RequestMapping(
+            path = PATH,
+            method = {RequestMethod.GET, RequestMethod.POST})
     @PreAuthorize("hasRole('VIEWER')")
     @CallerScoped
     ModelAndView list(
@@ -60,7 +63,8 @@ class RejectedRequestsController {
             @RequestParam(defaultValue = "") String code,
             @RequestParam(defaultValue = "") String key,
             @RequestParam(defaultValue = "0") int from,
-            @RequestParam(defaultValue = "false") boolean all) {
+            @RequestParam(defaultValue = "false") boolean all,
+            @RequestParam(defaultValue = "") String reason) {
         List<Group> groups = rejected.groups(scope).stream()
                 .filter(group -> key.isEmpty()
                         && (caller.isEmpty() || group.caller().equals(caller))
@@ -74,6 +78,7 @@ class RejectedRequestsController {
                 .addObject("caller", caller)
                 .addObject("code", code)
                 .addObject("all", all)
+                .addObject("reason", reason)
                 .addObject("count", count)
                 .addObject("from", first)
                 .addObject("size", RejectedRequests.PAGE_SIZE);
@@ -97,7 +102,8 @@ class RejectedRequestsController {
         }
         List<Selection> requests =
                 selected.stream().distinct().map(Selection::parse).toList();
-        List<String> skipped = new ArrayList<>();
+        List<String> accepted = new ArrayList<>();
+        List<String> gone = new ArrayList<>();
         for (Selection request : requests) {
             boolean isDismissed = switch (request.item()) {
                 case UnpaidItem.OfKey(OperationKey key) ->
@@ -106,18 +112,25 @@ class RejectedRequestsController {
                     rejected.dismissConflict(user.scope(), request.caller(), conflict, user.name(), why);
             };
             if (!isDismissed) {
-                skipped.add(request.item().key().value());
+                // A conflict's key has always had a refund, which is not the request's.
+                boolean isAccepted = request.item() instanceof UnpaidItem.OfKey(OperationKey key)
+                        && user.scope().includes(request.caller().value())
+                        && refunds.isStored(new RefundKey(request.caller(), key));
+                (isAccepted ? accepted : gone).add(request.item().key().value());
             }
         }
-        String done = message("rejected.dismissed", requests.size() - skipped.size());
-        if (skipped.isEmpty()) {
-            Notice.flashSuccess(redirect, done);
-        } else {
-            String named = String.join(", ", skipped.subList(0, Math.min(skipped.size(), MAX_KEYS_NAMED)))
-                    + (skipped.size() > MAX_KEYS_NAMED ? ", …" : "");
-            Notice.flashRejection(redirect, Messages.joinSentences(done, message("rejected.skipped", named)));
-        }
+        int dismissed = requests.size() - accepted.size() - gone.size();
+        String text = Messages.joinSentences(
+                dismissed == 0 ? "" : message("rejected.dismissed", dismissed),
+                gone.isEmpty() ? "" : message("rejected.gone", gone.size(), firstOf(gone)),
+                accepted.isEmpty() ? "" : message("rejected.accepted", firstOf(accepted)));
+        redirect.addFlashAttribute(Notice.ATTRIBUTE, new Notice(Notice.Kind.of(dismissed, accepted.size()), text));
         return "redirect:" + link(caller, code);
+    }
+
+    private static String firstOf(List<String> keys) {
+        return String.join(", ", keys.subList(0, Math.min(keys.size(), MAX_KEYS_NAMED)))
+                + (keys.size() > MAX_KEYS_NAMED ? ", …" : "");
     }
 
     private record Selection(Caller caller, UnpaidItem item) {

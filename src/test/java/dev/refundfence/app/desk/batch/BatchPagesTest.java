@@ -149,7 +149,7 @@ class BatchPagesTest {
     @Test
     void upload_page_rejects_unknown_shop() {
         assertThat(ann.open("/desk/batches/columns?caller=nobody&file=none").text())
-                .contains("must be one of refunds.callers");
+                .contains("A value in this link or form is invalid");
     }
 
     @Test

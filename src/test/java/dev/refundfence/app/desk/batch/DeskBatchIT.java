@@ -159,7 +159,7 @@ class DeskBatchIT {
                     .type("Amount", "1,000")
                     .type("Occasion name (what these refunds are for)", "Winter gala");
             assertThat(bob.press("Check and show the preview").text()).contains("without a thousands separator");
-            bob.choose("whole refundable balance").press("Check and show the preview");
+            bob.choose("whole refundable balance").doubleClick("Check and show the preview");
 
             String page = pathOf(bob);
             awaitText(ann.open(page), "12 refunds totaling €540.00");

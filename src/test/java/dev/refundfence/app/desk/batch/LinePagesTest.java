@@ -123,7 +123,10 @@ class LinePagesTest {
         assertThat(withdrawn.text())
                 .contains("The line was cancelled permanently", "This refund was cancelled")
                 .doesNotContain("Cancel this line");
-        assertThat(ann.open("/desk/audit?action=withdraw_line").text()).contains("voucher for " + payment);
+        assertThat(ann.open("/desk/audit?who=ANN&key=" + key).select("tbody").text())
+                .contains("#A-" + payment + " · Line 2 of batch", "€15.00 voucher for " + payment)
+                .doesNotContain(key);
+        assertThat(ann.get("/desk/audit.csv?key=" + key).body()).contains("line 2, order #A-" + payment, "15.00,EUR");
         assertThat(search(payment).text())
                 .contains("Cancelled permanently")
                 .doesNotContain("do not refund it manually");

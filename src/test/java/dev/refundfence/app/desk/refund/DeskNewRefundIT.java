@@ -102,7 +102,7 @@ class DeskNewRefundIT {
                 .doesNotContain("Approve and send");
         String seen = ann.page.locator("[name=refund]").inputValue();
         assertThat(post(ann, "/desk/approvals/approve", Map.of("refund", seen)))
-                .contains("a different operator must approve");
+                .contains("Someone else must approve it");
         assertThat(post(bob, "/desk/approvals/approve", Map.of("refund", CALLER + "/" + key + "/0")))
                 .contains("was not approved");
         assertThat(shop.attempts(key)).isEmpty();
@@ -110,7 +110,7 @@ class DeskNewRefundIT {
         assertThat(bob.open(approval).assertAccessible().text()).contains("wallet-order-8001/order-8001", SCRIPT);
         assertThat(bob.press("Approve and send €45.50").text()).contains("1 refund approved");
         assertThat(ann.type("Reason for rejecting", "too late").press("Reject").text())
-                .contains("was not rejected");
+                .contains("was not rejected: It had already been decided");
         shop.awaitState(key, "succeeded");
         post(bob, "/desk/approvals/approve", Map.of("refund", seen));
         assertThat(shop.movedAtLedger("order-8001")).containsExactly(4_550L);
@@ -127,8 +127,7 @@ class DeskNewRefundIT {
         assertThat(bob.open(approval).text()).contains("0001 \uFFFD").doesNotContain("has other refunds");
 
         shop.refunds().request(new NewRefund("by-the-shop", "order-8002", new Money(4_000, "EUR")));
-        assertThat(bob.press("Approve and send").text())
-                .contains("was not approved: the effect of proposal", "in addition to 40.00 EUR in other refunds");
+        assertThat(bob.press("Approve and send").text()).contains("was not approved: The refund or payment changed");
 
         IntStream.range(0, 10).forEach(i -> ask("order-8002", "0.01", "padding"));
         assertThat(bob.open(approval).text()).contains("has other refunds", "by-the-shop");

@@ -129,7 +129,7 @@ class FindPagesTest {
                         .open(page)
                         .decide("/desk/payment/decide", "move_payment", "move_payment", "nobody")
                         .text())
-                .contains("must be a configured caller");
+                .contains("Nothing was saved. A field is empty or invalid.");
         desk.as("ann").open(page).decide("/desk/payment/decide", "move_payment", "move_payment", "kiosk");
 
         Page proposal = desk.as("bob").open(page);

@@ -315,8 +315,10 @@ class DecisionPagesTest {
         assertThat(list.offered()).startsWith("already_paid", "both_owed");
         assertThat(list.text()).contains(externalMoney);
         assertThat(ticked(list)).doesNotContain(row);
-        assertThat(ticked(ann.open("/desk/many?cause=possible_duplicate&all=true")))
-                .contains(row);
+        Page all = list.decide("/desk/many", "both_owed", "cause", "possible_duplicate", "all", "true");
+        assertThat(ticked(all)).contains(row);
+        assertThat(all.select("#evidence, #reason, [type=radio][checked]").eachAttr("value"))
+                .containsExactly("both_owed", "ticket 7", "checked");
         assertThat(list.decide("/desk/many/decide", "both_owed", "selected", row)
                         .text())
                 .contains("Decision awaiting approval.");
@@ -337,7 +339,7 @@ class DecisionPagesTest {
         long changesEarly = reviews.provenWrongAmount(1_600);
         long changesLate = reviews.provenWrongAmount(1_700);
         long unproven = reviews.wrongAmount(1_800);
-        Page list = ann.open("/desk/many?cause=amount_mismatch&all=true");
+        Page list = selectAll(ann, "amount_mismatch");
         assertThat(list.text())
                 .contains(
                         "Amount to record as refunded: €15.01, which is €0.01 more than requested. pr-" + more
@@ -358,7 +360,7 @@ class DecisionPagesTest {
                         key(unproven) + " Not saved This item cannot be decided in bulk");
         assertThat(ann.open("/desk/many?cause=amount_mismatch").text()).contains("the payment has other refunds");
 
-        Page proposals = bob.open("/desk/many?cause=proposed&all=true");
+        Page proposals = selectAll(bob, "proposed");
         List<String> approvals = Stream.of(more, less, changesLate)
                 .map(refund ->
                         proposals.valueStartingWith(store.reviewState(refund).proposal() + "/"))
@@ -381,7 +383,7 @@ class DecisionPagesTest {
     void bulk_form_can_mark_refunds_as_already_paid() {
         long refund = store.accepted(store.payment(1_500, "EUR"));
         stopByDashboardRefunds(refund, 500);
-        Page list = ann.open("/desk/many?cause=exceeds_refundable&all=true");
+        Page list = selectAll(ann, "exceeds_refundable");
         String[] money = {"already received €5.00 back from this payment", "do not cover €10.00 of this refund"};
         assertThat(list.text()).contains(money);
         assertThat(list.offered()).startsWith("already_paid", "confirm_nothing_moved");
@@ -389,7 +391,7 @@ class DecisionPagesTest {
 
         list.decide("/desk/many/decide", "already_paid", "selected", row(list, refund));
 
-        Page proposals = bob.open("/desk/many?cause=proposed&all=true");
+        Page proposals = selectAll(bob, "proposed");
         String proposal = proposals.valueStartingWith(store.reviewState(refund).proposal() + "/");
         assertThat(proposals.text()).contains(money);
         assertThat(ticked(proposals)).contains(proposal);
@@ -427,5 +429,9 @@ class DecisionPagesTest {
 
     private static String option(Page page, String text) {
         return page.select("option:containsOwn(" + text + ")").getFirst().val();
+    }
+
+    private static Page selectAll(DeskClient operator, String cause) {
+        return operator.open("/desk/many?cause=" + cause).send("/desk/many", "cause", cause, "all", "true");
     }
 }

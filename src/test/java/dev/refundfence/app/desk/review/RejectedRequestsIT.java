@@ -52,9 +52,9 @@ class RejectedRequestsIT {
                 .doesNotContain("No orders or refunds match");
 
         ann.follow("rma-8841").assertAccessible();
-        ann.toggle("rma-8841").type("Reason", "took a voucher").press("Dismiss");
-
+        ann.toggle("rma-8841").type("Reason", "took a voucher").doubleClick("Dismiss");
         assertThat(ann.text()).contains("1 request was dismissed");
+        assertThat(ann.page.reload().text()).doesNotContain("was dismissed");
         assertThat(ann.open("/desk").text()).doesNotContain("rma-8841");
         assertThat(ann.open("/desk/audit?action=dismiss_request").text()).contains("rma-8841", "took a voucher");
         assertThat(scene.shop.refunds().request(request))

@@ -111,7 +111,8 @@ class UnpaidCustomersIT {
                 .contains("Check first: the balance had changed", "Possibly settled", "click-2");
         assertThat(ann.open(scene.page("refund", "click-2")).assertAccessible().text())
                 .contains("A double click causes this too", "The customer may have this money already");
-        ann.follow("Mark as handled").type("Reason", "double click").press("Mark as handled");
+        ann.follow("Mark as handled").type("Reason", "double click").doubleClick("Mark as handled");
+        assertThat(ann.text()).contains("1 selected item was handled.").doesNotContain("already been");
 
         assertThat(ann.open("/desk?cause=balance_changed").text()).doesNotContain("click-2");
         assertThat(scene.moved("rma-905")).containsExactly(2_500L);
