@@ -136,6 +136,11 @@ class RecoveryPagesTest {
         long batch = new SampleBatch(desk.store)
                 .line("ticket-1", desk.store.payment(), "#1001", "jane@example.com")
                 .start();
+        String cause = desk.store
+                .rows
+                .job(desk.store.inReview(desk.store.payment()).jobId())
+                .getReviewReason()
+                .word();
         setState("cause = 'operator'");
         DeskClient ann = new DeskClient(desk).logIn("ann");
 
@@ -143,7 +148,14 @@ class RecoveryPagesTest {
 
         assertThat(response.status()).isEqualTo(503);
         assertThat(response.body()).contains("This change was not saved");
-        assertThat(ann.get("/desk/batch/line?id=" + batch + "&line=1").body()).contains("Scheduled in a batch");
+        assertThat(ann.open("/desk/batch/line?id=" + batch + "&line=1").text())
+                .contains("Paused, not refunded")
+                .doesNotContain("Cancel this line");
+        assertThat(ann.open("/desk/batch?id=" + batch).text())
+                .contains("concert.csv Paused", "sends nothing while recovery mode is on")
+                .doesNotContain("Sending refunds", "Cancel the batch");
+        assertThat(ann.open("/desk/many?cause=" + cause).text())
+                .contains("You cannot act on this list while recovery mode is on");
     }
 
     @Test

@@ -54,6 +54,18 @@ public record AuditLog(Transactions transactions) {
             return amountMinor == null || currency == null ? null : new Money(amountMinor, currency);
         }
 
+        public boolean isLogin() {
+            return action.equals(OperatorActions.Kind.LOG_IN.word());
+        }
+
+        public boolean withdrawsLine() {
+            return action.equals(OperatorActions.Kind.WITHDRAW_LINE.word());
+        }
+
+        public boolean dismissesRequest() {
+            return action.equals(OperatorActions.Kind.DISMISS_REQUEST.word());
+        }
+
         public PageCursor cursor() {
             return new PageCursor(at, id);
         }

@@ -75,11 +75,16 @@ class BatchPagesController {
      */
     record CauseGroup(String cause, int count, @Nullable String form) {
 
-        static CauseGroup of(BatchReports.CauseCount group, long batch, CurrentUser user) {
+        static CauseGroup of(BatchReports.CauseCount group, Batch batch, CurrentUser user) {
             String cause = group.cause().equals(WaitsFor.Simple.TOP_UP.word())
                     ? WorkList.LOW_BALANCE
                     : group.cause().replaceFirst("^" + WaitsFor.Review.PREFIX, "");
-            return new CauseGroup(cause, group.lines(), InboxController.decideTogetherUrl(cause, batch, user));
+            // The batch's page has its own form for the top-up.
+            boolean hasOwnForm = cause.equals(WorkList.LOW_BALANCE) && batch.pause() == BatchPauseReason.LOW_BALANCE;
+            return new CauseGroup(
+                    cause,
+                    group.lines(),
+                    hasOwnForm ? null : InboxController.decideTogetherUrl(cause, batch.id(), user));
         }
     }
 
@@ -105,14 +110,14 @@ class BatchPagesController {
     ModelAndView show(@RequestParam long id, @RequestParam(defaultValue = "false") boolean still, CurrentUser user) {
         Batch batch = findOrThrow(user.scope(), id);
         if (batch.digest() != null && batch.startedAt() == null) {
-            return previewPage(reports.preview(id));
+            return previewPage(reports.preview(id)).addObject("view", new BatchView(batch, user));
         }
         ModelAndView page = progressPage("batch", batch, user);
         if (batch.pause() == BatchPauseReason.LOW_BALANCE && batch.note() != null) {
             page.addObject("unaccepted", reports.unacceptedSums(id, batch.note()));
         }
         if (batch.endedAt() == null && !still) {
-            page.addObject("refresh", "/desk/batch/progress?id=" + id + "&seen=" + stateToken(batch))
+            page.addObject("refresh", "/desk/batch/progress?id=" + id + "&seen=" + stateToken(batch, user))
                     .addObject("every", MIN_POLL_SECONDS + batch.lines() / LINES_PER_POLL_SECOND);
         }
         return page;
@@ -128,19 +133,19 @@ class BatchPagesController {
     ModelAndView refresh(
             @RequestParam long id, @RequestParam String seen, CurrentUser user, HttpServletResponse response) {
         Batch batch = findOrThrow(user.scope(), id);
-        if (!stateToken(batch).equals(seen)) {
+        if (!stateToken(batch, user).equals(seen)) {
             response.setHeader("HX-Refresh", "true");
         }
         return progressPage("batch-parts :: live", batch, user);
     }
 
-    private static String stateToken(Batch batch) {
+    private static String stateToken(Batch batch, CurrentUser user) {
         return batch.state() + "-" + batch.changedAt().toEpochMilli() + "-" + (batch.endedAt() != null) + "-"
-                + (batch.unhandledLines() > 0);
+                + (batch.unhandledLines() > 0) + "-" + user.inRecoveryMode();
     }
 
     private ModelAndView progressPage(String view, Batch batch, CurrentUser user) {
-        ModelAndView page = new ModelAndView(view, "batch", batch);
+        ModelAndView page = new ModelAndView(view, "batch", batch).addObject("view", new BatchView(batch, user));
         Progress progress = reports.progress(batch.id());
         if (batch.startedAt() == null) {
             return page.addObject("checkEndsAt", progress.expectedEnd());
@@ -152,7 +157,7 @@ class BatchPagesController {
                 .filter(provider -> batch.state() == BatchState.RUNNING
                         && providerControls.get(provider).sendsPaused())
                 .toList();
-        Instant expectedEnd = pausedProviders.isEmpty() ? progress.expectedEnd() : null;
+        Instant expectedEnd = pausedProviders.isEmpty() && !user.inRecoveryMode() ? progress.expectedEnd() : null;
         return page.addObject(
                         "chart", new BatchChart(progress, reports.chartPoints(batch.id(), PLOT_STEPS), expectedEnd))
                 .addObject("totals", totals)
@@ -161,7 +166,7 @@ class BatchPagesController {
                 .addObject(
                         "groups",
                         progress.needsPerson().stream()
-                                .map(group -> CauseGroup.of(group, batch.id(), user))
+                                .map(group -> CauseGroup.of(group, batch, user))
                                 .toList());
     }
 

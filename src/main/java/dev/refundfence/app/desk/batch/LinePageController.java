@@ -16,6 +16,7 @@ import dev.refundfence.engine.batch.LineSearch;
 import dev.refundfence.engine.batch.Withdrawals;
 import dev.refundfence.engine.books.Payments;
 import dev.refundfence.engine.db.Scope;
+import dev.refundfence.engine.types.LineVerdict;
 import dev.refundfence.refund.CancellationResult;
 import dev.refundfence.refund.RefundState;
 import java.util.Optional;
@@ -54,7 +55,12 @@ class LinePageController {
     @CallerScoped
     ModelAndView show(@RequestParam long id, @RequestParam int line, CurrentUser user) {
         FoundLine found = findOrThrow(user.scope(), id, line);
-        ModelAndView page = new ModelAndView("batch-line", "found", found);
+        ModelAndView page = new ModelAndView("batch-line", "found", found)
+                .addObject(
+                        "hasError",
+                        found.status() == FoundLine.Status.REJECTED
+                                && found.line().verdict() == LineVerdict.REJECTED)
+                .addObject("isLeftOut", found.status() == FoundLine.Status.LEFT_OUT);
         FoundLine.Refund refund = found.refund();
         if (refund == null) {
             String registeredAs = Optional.ofNullable(found.line().paymentId())

@@ -95,9 +95,8 @@ class AuditLogController {
         exports.export(user, "audit-log", query, response, CSV_COLUMNS, csv -> {
             List<Entry> batch = log.page(filter, null, EXPORT_PAGE_SIZE);
             while (!batch.isEmpty()) {
-                Map<Long, AuditLog.Line> withdrawn = log.linesOf(batch.stream()
-                        .filter(entry -> entry.action().equals(OperatorActions.Kind.WITHDRAW_LINE.word()))
-                        .toList());
+                Map<Long, AuditLog.Line> withdrawn =
+                        log.linesOf(batch.stream().filter(Entry::withdrawsLine).toList());
                 batch.forEach(entry -> writeRow(csv, entry, withdrawn.get(entry.id()), days.zone()));
                 batch = log.page(filter, batch.getLast().cursor(), EXPORT_PAGE_SIZE);
             }

@@ -118,6 +118,11 @@ public final class BulkForms {
             return rows;
         }
 
+        /** An approver confirms the proposer's reason. */
+        public boolean needsReason() {
+            return !kind.equals("approve");
+        }
+
         public String action() {
             return (kind.matches("decide|approve") ? "/desk/many/" : "/desk/many/clear/") + kind;
         }
@@ -175,16 +180,16 @@ public final class BulkForms {
         }
     }
 
-    /** Whether there is a form for this cause, and the user's role may send it. */
+    /** Whether there is a form for this cause, and the user may send it. Recovery mode allows only clearing entries. */
     static boolean isAvailableTo(String cause, CurrentUser user) {
         if (cause.equals(OpenReview.PROPOSED)) {
-            return user.hasRole("approver");
+            return user.canAct("approver");
         }
         if (OpenReview.FOLLOW_UPS.contains(cause)
                 || List.of(UNMATCHED_REPORTS, UNDELIVERED_EVENTS).contains(cause)) {
             return user.hasRole("reviewer") || user.hasRole("approver");
         }
-        return user.hasRole("reviewer") && canBeDecidedInBulk(cause);
+        return user.canAct("reviewer") && canBeDecidedInBulk(cause);
     }
 
     /** Builds the form for a cause. {@code batch} limits refunds in manual review to those of one batch; null for no such limit. */

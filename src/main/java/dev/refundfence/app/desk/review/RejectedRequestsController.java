@@ -72,8 +72,14 @@ class RejectedRequestsController {
                 .toList();
         int count = groups.stream().mapToInt(Group::count).sum();
         int first = from < 0 || from >= count ? 0 : from;
+        var requests = rejected.list(scope, caller, code, key, first);
         return new ModelAndView("rejected")
-                .addObject("rejected", rejected.list(scope, caller, code, key, first))
+                .addObject("rejected", requests)
+                .addObject(
+                        "conflicts",
+                        requests.stream()
+                                .filter(request -> request.item() instanceof UnpaidItem.Conflict)
+                                .count())
                 .addObject("isFull", groups.stream().anyMatch(Group::isFull))
                 .addObject("caller", caller)
                 .addObject("code", code)

@@ -1,0 +1,81 @@
+package dev.refundfence.app.desk.batch;
+
+import static dev.refundfence.app.desk.page.Messages.message;
+
+import dev.refundfence.app.desk.page.CurrentUser;
+import dev.refundfence.engine.batch.Batch;
+import dev.refundfence.engine.batch.FoundLine;
+import dev.refundfence.engine.batch.LineResult;
+import dev.refundfence.engine.types.BatchState;
+import dev.refundfence.engine.types.LineVerdict;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** The status badges of batches and their lines, for templates. In recovery mode, whatever would be sent reads as paused. */
+@Component
+final class BatchBadges {
+
+    /** {@code style} is a CSS class, or empty. */
+    record Badge(String text, String style) {}
+
+    public Badge ofBatch(Batch batch, CurrentUser user) {
+        BatchState state =
+                batch.state() == BatchState.RUNNING && user.inRecoveryMode() ? BatchState.PAUSED : batch.state();
+        boolean waitsForShop = state == BatchState.CHECKED && !batch.needsApproval();
+        return new Badge(
+                waitsForShop ? message("batch.waits_for_caller") : message("batch_state." + state.word()),
+                switch (state) {
+                    case UPLOADING, CHECKING, RUNNING -> "busy";
+                    case CHECKED, PAUSED -> "warn";
+                    case FINISHED -> "good";
+                    case CANCELLED -> "";
+                });
+    }
+
+    /** For a line that has no refund. */
+    public Badge ofLine(FoundLine found, CurrentUser user) {
+        FoundLine.Status status = found.isWaiting() && user.inRecoveryMode() ? FoundLine.Status.PAUSED : found.status();
+        return new Badge(
+                message("line_status." + status.word()),
+                switch (status) {
+                    case WAITING -> "busy";
+                    case PAUSED, NOT_CONFIRMED, CANCELLED -> "warn";
+                    case REJECTED -> "bad";
+                    case REQUESTED, NOT_APPROVED, REPLACED, WITHDRAWN, ALREADY_REFUNDED, LEFT_OUT -> "";
+                });
+    }
+
+    /** For a row in the batch's list of lines; null if the status of the line's refund says it all. */
+    public @Nullable Badge ofRow(Batch batch, LineResult line) {
+        if (line.outcome() == LineResult.Outcome.WITHDRAWN) {
+            return new Badge(message("verdict.withdrawn"), "");
+        }
+        if (isRejected(line)) {
+            return new Badge(message("verdict.rejected"), "bad");
+        }
+        if (line.verdict().isPayable() && (batch.startedAt() != null || line.outcome() != LineResult.Outcome.WAITING)) {
+            return line.state() == null
+                    ? new Badge(message("line_outcome." + line.outcome().word()), "")
+                    : null;
+        }
+        return new Badge(
+                message("verdict." + line.verdict().word()),
+                switch (line.verdict()) {
+                    case READY -> "good";
+                    case NEEDS_CONFIRMATION -> "warn";
+                    case KNOWN, DUPLICATE, ALREADY_REFUNDED, LEFT_OUT, WITHDRAWN, REJECTED -> "";
+                });
+    }
+
+    public boolean isRejected(LineResult line) {
+        return line.outcome() == LineResult.Outcome.REJECTED;
+    }
+
+    public boolean isWithdrawn(LineResult line) {
+        return line.outcome() == LineResult.Outcome.WITHDRAWN;
+    }
+
+    public boolean isLeftOut(LineResult line) {
+        return line.verdict() == LineVerdict.LEFT_OUT;
+    }
+}
