@@ -2,7 +2,7 @@
 CREATE TABLE desk_forms (
     -- A SHA-256 hash of the form's random ID, its operator and its content.
     id         CHAR(64)    NOT NULL,
-    -- Encrypted like a session. Null while the form is being processed, and after a failure.
+    -- Encrypted like a session. Null while the form is being processed, or if it has failed.
     outcome    MEDIUMBLOB  NULL,
     expires_at DATETIME(6) NOT NULL,
     CONSTRAINT pk_desk_forms PRIMARY KEY (id)

@@ -45,6 +45,7 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 import org.springframework.web.servlet.FlashMap;
 import org.springframework.web.servlet.support.RequestContextUtils;
+import org.springframework.web.servlet.support.SessionFlashMapManager;
 import org.springframework.web.util.ContentCachingResponseWrapper;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -66,20 +67,25 @@ final class RepeatedForms {
     // processed.
     private static final Duration DOUBLE_CLICK = Duration.ofSeconds(10);
 
+    private static final String FLASH_ATTRIBUTES = SessionFlashMapManager.class.getName() + ".FLASH_MAPS";
+
     private final SubmittedForms forms;
     private final DeskSessions sessions;
 
     /**
      * The answer to a first submission. It may hold personal data, so it is stored encrypted.
      *
+     * @param isFinal false if it was rejected, so that a repeat runs again
      * @param location where it redirects to; null if it is the HTML in {@code page}
      */
     private record Outcome(
             String operator,
             Instant at,
+            boolean isFinal,
             @Nullable String location,
             @Nullable Notice notice,
-            String page) implements Serializable {}
+            String page)
+            implements Serializable {}
 
     RepeatedForms(Transactions transactions, DeskSessions sessions) {
         this.forms = new SubmittedForms(transactions);
@@ -119,16 +125,18 @@ final class RepeatedForms {
     private void submit(
             String id, CurrentUser user, HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws IOException, ServletException {
+        byte[] earlier = forms.findOutcome(id).orElse(null);
         while (!forms.tryToClaim(id)) {
-            byte[] stored = forms.findOutcome(id).orElse(null);
-            if (stored != null) {
-                Outcome first = decrypt(stored, user);
+            if (earlier != null) {
+                Outcome first = decrypt(earlier, user);
                 if (first == null) {
                     chain.doFilter(request, response);
-                } else {
-                    repeat(id, first, request, response);
+                    return;
                 }
-                return;
+                if (first.isFinal()) {
+                    repeat(id, first, request, response);
+                    return;
+                }
             }
             try {
                 Thread.sleep(POLL_INTERVAL);
@@ -136,7 +144,20 @@ final class RepeatedForms {
                 Thread.currentThread().interrupt();
                 throw new ServletException(stopping);
             }
+            earlier = forms.findOutcome(id).orElse(null);
         }
+        if (earlier != null) {
+            // The browser may never have fetched the earlier rejection's notice, which would then appear on a later
+            // page.
+            request.getSession().removeAttribute(FLASH_ATTRIBUTES);
+            DeskCookie.REPEATED_FORM.write(request, response, id);
+        }
+        run(id, user, request, response, chain);
+    }
+
+    private void run(
+            String id, CurrentUser user, HttpServletRequest request, HttpServletResponse response, FilterChain chain)
+            throws IOException, ServletException {
         // Buffered, because a double click closes the first connection, and writing to it would fail the request.
         var buffered = new ContentCachingResponseWrapper(response);
         Outcome outcome = null;
@@ -149,12 +170,13 @@ final class RepeatedForms {
             outcome = outcomeOf(user, request, buffered);
         } finally {
             byte[] stored = outcome == null ? null : sessions.encrypt(outcome);
-            tryTo(() -> forms.endClaim(id, stored));
+            boolean isFinal = outcome != null && outcome.isFinal();
+            tryTo(() -> forms.endClaim(id, stored, isFinal));
         }
         buffered.copyBodyToResponse();
     }
 
-    /** Null if the submission has failed or was rejected. */
+    /** Null if the submission has failed, or is answered by a page that reports no change. */
     private static @Nullable Outcome outcomeOf(
             CurrentUser user, HttpServletRequest request, ContentCachingResponseWrapper response) {
         String location = response.getHeader(HttpHeaders.LOCATION);
@@ -165,10 +187,11 @@ final class RepeatedForms {
                         ? request.getAttribute(Notice.ATTRIBUTE)
                         : flash.get(Notice.ATTRIBUTE));
         boolean isDone = notice == null ? location != null : notice.kind() != Notice.Kind.REJECTION;
-        return isDone && response.getStatus() < HttpServletResponse.SC_BAD_REQUEST
+        return (isDone || location != null) && response.getStatus() < HttpServletResponse.SC_BAD_REQUEST
                 ? new Outcome(
                         user.name(),
                         Instant.now(),
+                        isDone,
                         location,
                         notice,
                         new String(response.getContentAsByteArray(), StandardCharsets.UTF_8))
@@ -197,7 +220,7 @@ final class RepeatedForms {
         DeskCookie.REPEATED_FORM.write(request, response, "");
         Outcome first =
                 forms.findOutcome(id).map(stored -> decrypt(stored, user)).orElse(null);
-        if (first == null) {
+        if (first == null || first.location() == null) {
             return;
         }
         Notice notice = first.notice();

@@ -188,7 +188,11 @@ class RepeatedFormsTest {
     @Test
     void rejected_form_runs_again() {
         String end = "POST /desk/recovery/end outcome=nothing_lost&reason=r&_form=1&_csrf=" + bob.csrfToken();
+        bob.send("POST", "/desk/recovery/end", DeskClient.FORM, end.split(" ", 3)[2]);
         assertThat(submit(bob, end).getLast()).asString().contains("Recovery mode was not changed");
+        assertThat(bob.open("/desk/recovery").select(NOTICE))
+                .as("the notice of the abandoned first click")
+                .isEmpty();
         ann.open("/desk/recovery").send("/desk/recovery/start", "reason", "restore");
 
         assertThat(submit(bob, end).getLast()).asString().doesNotContain("not changed");

@@ -10,8 +10,7 @@ import org.jooq.Condition;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores which of the desk's forms are being processed, and the outcomes of those that are done, for all instances. A row that has
- * expired counts as missing. Methods throw the database's exceptions. Thread-safe.
+ * Stores which of the desk's forms are being processed, and the outcomes of those that are done, for all instances. A row that has expired can be claimed again. Methods throw the database's exceptions. Thread-safe.
  */
 public record SubmittedForms(Transactions transactions) {
 
@@ -24,7 +23,7 @@ public record SubmittedForms(Transactions transactions) {
 
     private static final Condition IS_EXPIRED = DESK_FORMS.EXPIRES_AT.le(DatabaseClock.NOW);
 
-    /** Claims the submission for {@link #LEASE}. Returns false if another request has claimed it, or it has an outcome. */
+    /** Claims the submission for {@link #LEASE}. Returns false if another request has claimed it, or it has a final outcome. */
     public boolean tryToClaim(String id) {
         // Two transactions, because a duplicate leaves a shared lock, and two requests that went on to update would
         // deadlock.
@@ -38,15 +37,16 @@ public record SubmittedForms(Transactions transactions) {
         update(id, DESK_FORMS.OUTCOME.isNull().andNot(IS_EXPIRED), null, LEASE);
     }
 
-    /** Ends the claim. With a null outcome, the same submission can be claimed again at once. */
-    public void endClaim(String id, byte @Nullable [] outcome) {
-        update(id, DESK_FORMS.OUTCOME.isNull(), outcome, outcome == null ? LEASE.negated() : OUTCOME_LIFETIME);
+    /** Unless the outcome is final, the same submission can be claimed again at once. */
+    public void endClaim(String id, byte @Nullable [] outcome, boolean isFinal) {
+        update(id, DESK_FORMS.OUTCOME.isNull(), outcome, isFinal ? OUTCOME_LIFETIME : Duration.ZERO);
     }
 
+    /** The latest outcome, final or not. */
     public Optional<byte[]> findOutcome(String id) {
         return transactions.read(tx -> tx.select(DESK_FORMS.OUTCOME)
                 .from(DESK_FORMS)
-                .where(DESK_FORMS.ID.eq(id), IS_EXPIRED.not())
+                .where(DESK_FORMS.ID.eq(id))
                 .fetchOptional(DESK_FORMS.OUTCOME));
     }
 
