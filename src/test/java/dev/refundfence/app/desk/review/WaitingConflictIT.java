@@ -33,6 +33,7 @@ class WaitingConflictIT {
                 assertThat(ann.search("W-8").text()).contains("pay-rma-951", "pay-rma-952", "€40.00");
                 assertThat(ann.open("/desk")
                                 .follow("Check first: 1 request with")
+                                .unfold("Error message")
                                 .text())
                         .contains("pay-rma-952", "which is waiting for the provider");
                 assertThat(ann.toggle("W-8")
