@@ -138,6 +138,16 @@
                       <converter>new dev.refundfence.engine.schema.WordConverter&lt;>(OutflowKind.class)</converter>
                     </forcedType>
                     <forcedType>
+                      <includeExpression>money_movements\.kind</includeExpression>
+                      <userType>dev.refundfence.engine.types.MovementKind</userType>
+                      <converter>new dev.refundfence.engine.schema.WordConverter&lt;>(MovementKind.class)</converter>
+                    </forcedType>
+                    <forcedType>
+                      <includeExpression>money_movements\.type</includeExpression>
+                      <userType>dev.refundfence.engine.types.MovementType</userType>
+                      <converter>new dev.refundfence.engine.schema.WordConverter&lt;>(MovementType.class)</converter>
+                    </forcedType>
+                    <forcedType>
                       <includeExpression>outflows\.source|provider_observations\.kind</includeExpression>
                       <userType>dev.refundfence.engine.types.ReportSource</userType>
                       <converter>new dev.refundfence.engine.schema.WordConverter&lt;>(ReportSource.class)</converter>

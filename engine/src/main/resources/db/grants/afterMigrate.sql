@@ -27,6 +27,7 @@ GRANT SELECT, INSERT ON `${schema}`.settlement_explanations TO ${accounts};
 GRANT SELECT, INSERT ON `${schema}`.observation_matches TO ${accounts};
 GRANT SELECT, INSERT, DELETE ON `${schema}`.unread_evidence TO ${accounts};
 GRANT SELECT, INSERT, UPDATE ON `${schema}`.outflows TO ${accounts};
+GRANT SELECT, INSERT ON `${schema}`.money_movements TO ${accounts};
 GRANT SELECT, INSERT, UPDATE, DELETE ON `${schema}`.read_requests TO ${accounts};
 GRANT SELECT, INSERT, UPDATE (accepted), DELETE ON `${schema}`.cases TO ${accounts};
 GRANT SELECT, INSERT, UPDATE (waived) ON `${schema}`.operation_keys TO ${accounts};

@@ -55,6 +55,7 @@ import dev.refundfence.engine.report.AuditLog;
 import dev.refundfence.engine.report.BacklogCounts;
 import dev.refundfence.engine.report.ChatNotificationState;
 import dev.refundfence.engine.report.DailyRefundTotals;
+import dev.refundfence.engine.report.Movements;
 import dev.refundfence.engine.report.OutcomeFeed;
 import dev.refundfence.engine.report.PaymentQueries;
 import dev.refundfence.engine.report.PersonalDataEraser;
@@ -154,6 +155,7 @@ public final class Engine {
 
     public final RefundQueries refundQueries;
     public final RefundSearch refundSearch;
+    public final Movements movements;
     public final PaymentQueries paymentQueries;
     public final QueuePositions queuePositions;
     public final OutcomeFeed outcomeFeed;
@@ -265,6 +267,7 @@ public final class Engine {
 
         refundQueries = new RefundQueries(transactions);
         refundSearch = new RefundSearch(transactions, settings.searchableMetadata);
+        movements = new Movements(transactions, settings.searchableMetadata);
         paymentQueries = new PaymentQueries(transactions);
         queuePositions = new QueuePositions(transactions, providers);
         outcomeFeed = new OutcomeFeed(transactions);

@@ -118,16 +118,15 @@ class ScaleTest {
         pages.put(
                 "audit log", () -> engine.auditLog.page(new AuditLog.Filter(null, null, null, null, null), null, PAGE));
         for (RefundFilter filter : List.of(
-                new RefundFilter("queued-a-7", Set.of(), null, null, null, false, null, null, Ids.ANY),
-                new RefundFilter("web", Set.of(), null, null, null, false, null, null, Ids.ANY),
-                new RefundFilter("15.00", Set.of(), null, null, null, false, null, null, Ids.ANY),
-                new RefundFilter(null, Set.of(RefundState.READY), null, null, null, false, null, null, Ids.ANY),
-                new RefundFilter(null, Set.of(), null, null, "CHF", false, null, null, Ids.ANY),
-                new RefundFilter(null, Set.of(), null, null, "CHF", true, null, null, Ids.ANY))) {
+                new RefundFilter("queued-a-7", Set.of(), null, null, null, null, null, Ids.ANY),
+                new RefundFilter("web", Set.of(), null, null, null, null, null, Ids.ANY),
+                new RefundFilter("15.00", Set.of(), null, null, null, null, null, Ids.ANY),
+                new RefundFilter(null, Set.of(RefundState.READY), null, null, null, null, null, Ids.ANY),
+                new RefundFilter(null, Set.of(), null, null, "CHF", null, null, Ids.ANY))) {
             pages.put("search " + filter, () -> search.page(Scope.ALL, filter, null, PAGE));
         }
         for (String amount : List.of("100.00", "10000 JPY")) {
-            var filter = new RefundFilter(amount, Set.of(), null, null, null, false, null, null, Ids.ANY);
+            var filter = new RefundFilter(amount, Set.of(), null, null, null, null, null, Ids.ANY);
             pages.put("payments of " + amount, () -> search.paymentsOfAmount(Scope.ALL, filter, PAGE));
         }
         return pages;
@@ -158,7 +157,7 @@ class ScaleTest {
     }
 
     private static RefundFilter ofShop(Set<RefundState> states, String provider, Ids ids) {
-        return new RefundFilter(null, states, provider, SHOP.value(), null, false, null, null, ids);
+        return new RefundFilter(null, states, provider, SHOP.value(), null, null, null, ids);
     }
 
     private static Map<String, Runnable> periodicTasks(Engine engine) {
@@ -167,8 +166,7 @@ class ScaleTest {
         tasks.put("gauges", engine.backlogCounts::read);
         tasks.put("top-ups", () -> engine.lowBalances.releaseToppedUp(PAGE));
         tasks.put("orphan matching", () -> engine.orphanMatcher.matchNext(PAGE));
-        var inReview =
-                new RefundFilter(null, Set.of(RefundState.MANUAL_REVIEW), null, null, null, false, null, null, Ids.ANY);
+        var inReview = new RefundFilter(null, Set.of(RefundState.MANUAL_REVIEW), null, null, null, null, null, Ids.ANY);
         tasks.put("runs of reviews", () -> engine.refundSearch.page(Scope.ALL, inReview, null, PAGE));
         tasks.put("dispatcher", () -> engine.admissions.admitDueWork());
 

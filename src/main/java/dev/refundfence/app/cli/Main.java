@@ -29,6 +29,7 @@ import picocli.CommandLine.Spec;
             Submit.class,
             Cancel.class,
             SettlementCommand.class,
+            MovementsCommand.class,
             ProviderControlsCommand.Pause.class,
             ProviderControlsCommand.Resume.class,
             ProviderControlsCommand.RateLimit.class,

@@ -75,7 +75,7 @@ record RefundListParameters(
         Instant from = parseTime(createdFrom, "created_from");
         Instant before = parseTime(createdBefore, "created_before");
         return new RefundFilter(
-                null, state == null ? Set.of() : Set.of(state), provider, caller, null, false, from, before, ids);
+                null, state == null ? Set.of() : Set.of(state), provider, caller, null, from, before, ids);
     }
 
     private static @Nullable Instant parseTime(@Nullable String text, String name) {

@@ -7,6 +7,7 @@ import dev.refundfence.app.operator.RefundRequestService;
 import dev.refundfence.app.support.OperatorClient;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
+import dev.refundfence.engine.Reports;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.batch.BatchLine;
 import dev.refundfence.engine.batch.BatchUploads;
@@ -51,6 +52,12 @@ class CallerAccessTest {
             GET /desk/find?q=100.00
             GET /desk/find?caller=shop
             GET /desk/find.csv
+            GET /desk/find?when=given_back
+            GET /desk/find?q=4.37
+            GET /desk/find.csv?when=given_back
+            GET /desk/movements
+            GET /desk/movements.csv
+            GET /operator/v1/movements
             POST /desk/find q=$payment
             GET /desk/refund?caller=shop&key=$review
             GET /desk/refund?caller=outlet&caller=shop&key=$review
@@ -292,6 +299,7 @@ class CallerAccessTest {
             desk.context.getBean(RefundRequestService.class).request(Scope.ALL, line, RequestSource.operator("ann"));
             values.put("returned", "" + store.returned(store.closedAsSucceeded().jobId()));
             values.put("batch", upload("state = 'checked'"));
+            Reports.dashboardRefund(store, store.payment(), 437);
         }
 
         String fill(String template) {

@@ -170,6 +170,8 @@ class DeskScaleIT {
                         "/refund?caller=shop&key=return-00001011",
                         "/payment?caller=shop&id=order-00001021",
                         "/batches",
+                        "/movements",
+                        "/movements?provider=stripe&caller=kiosk",
                         "?cause=held_approval",
                         "/many?cause=returned",
                         "/providers",
@@ -182,6 +184,7 @@ class DeskScaleIT {
                         "/zone")
                 .forEach(page -> pages.add("/desk" + page));
         pages.add("/operator/v1/reviews?limit=100");
+        pages.add("/operator/v1/movements?limit=100&from=" + day);
         return pages;
     }
 
@@ -249,6 +252,8 @@ class DeskScaleIT {
         String month = "?when=given_back&from=" + first + "&to=" + last;
         long expected = number("SELECT COUNT(*) FROM outflows WHERE booked_at >= '" + first + "' AND booked_at < '"
                 + last.plusDays(1) + "'");
+        long returns = number("SELECT COUNT(*) FROM outflows WHERE reversed_at >= '" + first + "' AND reversed_at < '"
+                + last.plusDays(1) + "'");
         String page = slowPage("/desk/find" + month + "&sums=all");
         long start = System.nanoTime();
         long lines = CLIENT.send(request("/desk/find.csv" + month).build(), BodyHandlers.ofLines())
@@ -256,7 +261,7 @@ class DeskScaleIT {
                 .count();
         System.out.printf(Locale.ROOT, "%,d refunds exported in %d ms%n", expected, millisSince(start));
 
-        assertThat(lines).isEqualTo(expected + 1);
+        assertThat(lines).isEqualTo(expected + returns + 1);
         assertThat(matches("\"hint\">([\\d,]+) refund", page).stream()
                         .mapToLong(count -> Long.parseLong(count.replace(",", "")))
                         .sum())

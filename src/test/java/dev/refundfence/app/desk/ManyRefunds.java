@@ -17,6 +17,7 @@ final class ManyRefunds {
             "refund_jobs",
             "payments",
             "outflows",
+            "money_movements",
             "refund_attempts",
             "refund_transitions",
             "provider_observations",
@@ -89,6 +90,11 @@ final class ManyRefunds {
     // File n has the ledger's bookings of n days ago. It lacks one refund in 500. One in 100 has another amount,
     // so that every day has one in a smaller run too.
     private static final List<String> FILES = List.of("""
+            INSERT INTO money_movements (outflow_id, kind, type, caller, payment_id, job_id, amount_minor, currency, recorded_at,
+                occurred_at)
+            SELECT id, 'refund', IF(sign > 0, 'paid', 'returned'), caller, payment_id, job_id, sign * amount_minor, currency, booked_at,
+                booked_at
+            FROM outflows JOIN (SELECT 1 AS sign UNION SELECT -1) signs ON sign > 0 OR state = 'reversed' ORDER BY id, sign DESC""", """
             INSERT INTO settlement_files (id, provider, provider_account, sha256, format, name, refund_lines, period_from,
                 period_until, uploaded_by, uploaded_at, progress_at, stored_at, compared_at, open_differences, count_due_at)
             WITH RECURSIVE days (n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM days WHERE n < 40)

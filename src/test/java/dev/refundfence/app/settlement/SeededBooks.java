@@ -26,6 +26,7 @@ public final class SeededBooks implements AutoCloseable {
     private final PreparedStatement payments;
     private int waiting;
     private long bookedUpTo;
+    private long listedUpTo;
 
     public SeededBooks(SchemaAccess schema, String provider, String account) throws SQLException {
         this.provider = provider;
@@ -109,6 +110,15 @@ public final class SeededBooks implements AutoCloseable {
                     + " IF(state = 'returned', 'failed', 'succeeded'), closed_at, closed_at, closed_at,"
                     + " IF(state = 'returned', closed_at, NULL)" + added
                     + " AND provider_refund_id IS NOT NULL");
+            sql.execute(
+                    "INSERT INTO money_movements (outflow_id, kind, type, caller, payment_id, job_id, amount_minor, currency, recorded_at, occurred_at)"
+                            + " SELECT id, 'refund', IF(sign > 0, 'paid', 'returned'), caller, payment_id, job_id, sign * amount_minor, currency, booked_at, booked_at"
+                            + " FROM outflows JOIN (SELECT 1 AS sign UNION SELECT -1) signs ON sign > 0 OR state = 'reversed'"
+                            + " WHERE caller = '" + caller + "' AND id > " + listedUpTo + " ORDER BY id, sign DESC");
+            try (var last = sql.executeQuery("SELECT MAX(id) FROM outflows")) {
+                last.next();
+                listedUpTo = last.getLong(1);
+            }
             try (var last = sql.executeQuery("SELECT MAX(id)" + added)) {
                 last.next();
                 bookedUpTo = Math.max(bookedUpTo, last.getLong(1));

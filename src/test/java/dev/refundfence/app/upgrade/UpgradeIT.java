@@ -88,6 +88,14 @@ class UpgradeIT {
                 .as("lost or changed")
                 .isEmpty();
 
+        assertThat(column("""
+                SELECT CONCAT_WS(' ', m.type, m.amount_minor, ABS(TIMESTAMPDIFF(MICROSECOND, t.at, m.recorded_at)) < 100000)
+                FROM money_movements m
+                JOIN refund_transitions t ON t.job_id = m.job_id AND t.to_state = IF(m.amount_minor > 0, 'succeeded', 'returned')
+                WHERE m.payment_id = 'returned' ORDER BY m.id"""))
+                .as("a returned refund's movements, at the times of its history")
+                .containsExactly("paid 3000 1", "returned -3000 1");
+
         try (var providers = new RecordedProviders();
                 Receiver events = Receiver.open()) {
             Files.readAllLines(dump.providerSteps()).forEach(providers::apply);

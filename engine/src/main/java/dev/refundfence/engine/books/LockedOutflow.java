@@ -103,7 +103,12 @@ public final class LockedOutflow {
      * same transaction.
      */
     public static boolean tryInsertSucceededRefund(
-            LockedPayment payment, OwnRefund job, String providerRefundId, ReportSource source, Instant now) {
+            LockedPayment payment,
+            OwnRefund job,
+            String providerRefundId,
+            ReportSource source,
+            Instant sentAt,
+            Instant now) {
         OutflowsRecord row = new OutflowsRecord();
         row.setProvider(job.provider());
         row.setProviderAccount(job.providerAccount());
@@ -121,12 +126,16 @@ public final class LockedOutflow {
         row.setCountedAt(now);
         row.setConfirmedAt(now);
         row.setBookedAt(now);
-        return Inserts.orUpdate(
+        boolean isNew = Inserts.orUpdate(
                         payment.tx,
                         payment.tx.insertInto(OUTFLOWS).set(row),
                         OUTFLOWS.ATTEMPT,
                         OUTFLOWS.ATTEMPT.plus(1))
                 == 1;
+        if (isNew) {
+            MovementRecorder.recordInserted(payment.tx, job, sentAt);
+        }
+        return isNew;
     }
 
     /** The outflow's row. Do not change it directly; use the other methods. */
@@ -452,7 +461,7 @@ public final class LockedOutflow {
     }
 
     /**
-     * Writes the row, updates the payment's balance and publishes the caller's event. Call it only once.
+     * Writes the row, updates the payment's balance, records the money's movement and publishes the caller's event. Call it only once.
      *
      * @return whether anything changed that affects the balance, a case or an operator's decision
      */
@@ -503,6 +512,7 @@ public final class LockedOutflow {
         if (!row.equals(rowAsLocked)) {
             updatePaymentBalances(changed, moved);
             row.update();
+            MovementRecorder.recordChange(tx, rowAsLocked, row, now);
         }
         ExternalMoneyEvents.publish(tx, rowAsLocked, row, moved, now);
         return changed;

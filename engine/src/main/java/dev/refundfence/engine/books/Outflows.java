@@ -2,7 +2,6 @@ package dev.refundfence.engine.books;
 
 import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
 import static dev.refundfence.engine.schema.Tables.PAYMENTS;
-import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.books.rules.Outflow;
@@ -31,13 +30,6 @@ import org.jspecify.annotations.Nullable;
  * <p>An <em>unexplained</em> outflow is an amount that the provider says has left the payment, without identifying a refund or dispute.
  */
 public final class Outflows {
-
-    /** Joins a refund in {@code refund_jobs} with the outflow that was recorded as paying it, even if that money was later returned. */
-    public static final Condition JOIN_REFUND_TO_ITS_PAYOUT = OUTFLOWS.CALLER
-            .eq(REFUND_JOBS.CALLER)
-            .and(OUTFLOWS.PAYMENT_ID.eq(REFUND_JOBS.PAYMENT_ID))
-            .and(OUTFLOWS.JOB_ID.eq(REFUND_JOBS.ID))
-            .and(OUTFLOWS.BOOKED_AT.isNotNull());
 
     private Outflows() {}
 

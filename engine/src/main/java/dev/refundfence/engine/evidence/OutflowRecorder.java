@@ -12,6 +12,7 @@ import dev.refundfence.engine.books.rules.OutflowStatus;
 import dev.refundfence.engine.db.Tx;
 import dev.refundfence.engine.refund.LockedRefund;
 import dev.refundfence.engine.refund.Refund;
+import dev.refundfence.engine.refund.RefundHistory;
 import dev.refundfence.engine.refund.Transitions;
 import dev.refundfence.engine.refund.UnclaimedRefund;
 import dev.refundfence.engine.refund.rules.CallResult;
@@ -30,6 +31,7 @@ import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.ReportedRefund.Status;
 import dev.refundfence.provider.Response;
 import dev.refundfence.refund.RefundState;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
@@ -244,7 +246,7 @@ public final class OutflowRecorder {
         if (!mayBeReplayed
                 && !refund.hasOutflows()
                 && LockedOutflow.tryInsertSucceededRefund(
-                        refund.payment, row, providerRefundId, origin.source(), refund.now())) {
+                        refund.payment, row, providerRefundId, origin.source(), lastSendOrNow(refund), refund.now())) {
             return true;
         }
         LockedOutflow outflow = LockedOutflow.lockOrAdd(refund.tx, origin, OutflowKind.REFUND, providerRefundId);
@@ -269,6 +271,15 @@ public final class OutflowRecorder {
         outflow.recordAsPayoutOf(row, refund.now());
         outflow.save();
         return outflow.outflow().isConfirmed();
+    }
+
+    private static Instant lastSendOrNow(LockedRefund refund) {
+        return refund.history().claims().reversed().stream()
+                .map(RefundHistory.Claim::call)
+                .filter(call -> call.kind() == NextAction.SEND)
+                .flatMap(call -> Stream.ofNullable(call.calledAt()))
+                .findFirst()
+                .orElse(refund.now());
     }
 
     /**

@@ -7,6 +7,7 @@ import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.engine.books.BooksReader;
 import dev.refundfence.engine.books.Cases;
+import dev.refundfence.engine.books.MovementRecorder;
 import dev.refundfence.engine.books.PaymentTables;
 import dev.refundfence.engine.books.rules.CompleteBooks;
 import dev.refundfence.engine.db.Transactions;
@@ -42,7 +43,7 @@ public record ConsistencyCheck(Transactions transactions) {
     /**
      * An inconsistency in our records.
      *
-     * @param what a balance column, {@code only_ordinary_refunds}, {@code outflows}, {@code number of missing or outdated cases} or
+     * @param what a balance column, {@code only_ordinary_refunds}, {@code outflows}, {@code money_movements}, {@code number of missing or outdated cases} or
      *     {@code number of payments}
      * @param where the payment or refund, with its caller
      * @param recomputed the value that follows from the other rows: an amount in minor units, or a count
@@ -58,6 +59,12 @@ public record ConsistencyCheck(Transactions transactions) {
         }
         found.addAll(transactions.read(ConsistencyCheck::inconsistentOutflows));
         found.addAll(transactions.read(ConsistencyCheck::refundsWithMissingPaymentRow));
+        MovementRecorder.findMismatches(transactions)
+                .forEach(outflow -> found.add(new Inconsistency(
+                        "money_movements",
+                        "outflow " + outflow.reference(),
+                        outflow.countedMinor(),
+                        outflow.listedMinor())));
         return found;
     }
 

@@ -10,12 +10,10 @@ import org.jspecify.annotations.Nullable;
  * Selects refunds. A null component selects all, and so does an empty set.
  *
  * @param text an operation key, a payment's id (ours or the provider's), a provider key, a provider's refund id, a bank
- *     reference, a value of a searchable field of metadata, a requested amount in major units, or the number that a key or a payment's id ends in, such as 20377
+ *     reference, a value of a searchable field of metadata, a requested or paid amount in major units, or the number that a key or a payment's id ends in, such as 20377
  *     for {@code order-20377}. Its case is ignored
  * @param currency the requested currency
- * @param paidOnly whether to select only refunds that this service has paid. The period then applies to the time at which they were
- *     recorded as paid, and otherwise to the time of the request
- * @param from the period's start, inclusive
+ * @param from the period's start, inclusive. The period applies to the time of the request, or to the time of a {@linkplain Movements movement}
  * @param until the period's end, exclusive
  * @param ids what must match exactly
  */
@@ -25,7 +23,7 @@ public record RefundFilter(
         @Nullable String provider,
         @Nullable String caller,
         @Nullable String currency,
-        boolean paidOnly,
+
         @Nullable Instant from,
         @Nullable Instant until,
         Ids ids) {
@@ -41,9 +39,14 @@ public record RefundFilter(
         public static final Ids ANY = new Ids(null, null, null, null);
     }
 
+    /** Selects everything of one period. */
+    public static RefundFilter ofPeriod(@Nullable Instant from, @Nullable Instant until) {
+        return new RefundFilter(null, Set.of(), null, null, null, from, until, Ids.ANY);
+    }
+
     /** Selects all refunds of one payment. */
     public static RefundFilter ofPayment(Caller caller, String paymentId) {
         return new RefundFilter(
-                null, Set.of(), null, caller.value(), null, false, null, null, new Ids(paymentId, null, null, null));
+                null, Set.of(), null, caller.value(), null, null, null, new Ids(paymentId, null, null, null));
     }
 }

@@ -2,9 +2,9 @@ package dev.refundfence.engine.report;
 
 import static dev.refundfence.engine.db.Filters.equalIfGiven;
 import static dev.refundfence.engine.db.Filters.within;
+import static dev.refundfence.engine.schema.Tables.MONEY_MOVEMENTS;
 import static dev.refundfence.engine.schema.Tables.PAYMENTS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
-import static dev.refundfence.engine.schema.Tables.REFUND_TRANSITIONS;
 
 import dev.refundfence.engine.books.PaymentTables;
 import dev.refundfence.engine.books.Payments.StoredPayment;
@@ -15,16 +15,17 @@ import dev.refundfence.engine.db.Tx;
 import dev.refundfence.engine.report.RefundQueries.RefundWithExtras;
 import dev.refundfence.engine.report.SearchCandidates.Window;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
-import dev.refundfence.engine.types.TransitionCause;
 import dev.refundfence.refund.RefundState;
 import java.math.BigInteger;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jooq.Condition;
 import org.jooq.Field;
@@ -42,18 +43,6 @@ import org.jspecify.annotations.Nullable;
 public record RefundSearch(Transactions transactions, List<String> metadataFields) {
     private static final int EXPORT_PAGE_SIZE = 2_000;
 
-    // Selects the refunds that another system made, and that a caller has only told us of. Testing attempt = 0 first
-    // spares most rows the subquery. With EXISTS in place of the count, the server may read all transitions.
-    static final Condition IS_MADE_ELSEWHERE = REFUND_JOBS
-            .ATTEMPT
-            .eq(0L)
-            .and(DSL.field(DSL.selectCount()
-                            .from(REFUND_TRANSITIONS)
-                            .where(
-                                    REFUND_TRANSITIONS.JOB_ID.eq(REFUND_JOBS.ID),
-                                    REFUND_TRANSITIONS.CAUSE.eq(TransitionCause.DECLARED)))
-                    .gt(0));
-
     /**
      * A page of matches, newest first.
      *
@@ -64,14 +53,20 @@ public record RefundSearch(Transactions transactions, List<String> metadataField
             List<RefundWithExtras> items, @Nullable PageCursor next) {}
 
     /**
-     * The total of the matches in one currency and state.
+     * The total of the matches in one currency. Amounts are minor units.
      *
-     * @param declared whether another system made these refunds
-     * @param minor the sum of the paid amounts, with the requested amount for an unpaid refund
+     * @param moved the movements that pay these refunds, whenever they were recorded
+     * @param open the requested amounts of the open refunds that have not been paid yet
+     * @param unpaid the requested amounts of the failed and the cancelled refunds
      */
-    public record Sum(String currency, RefundState state, boolean declared, long count, BigInteger minor) {
+    public record Sum(long count, MovementTotal moved, BigInteger open, BigInteger unpaid) {
+
         private Sum plus(Sum other) {
-            return new Sum(currency, state, declared, count + other.count, minor.add(other.minor));
+            return new Sum(
+                    count + other.count,
+                    MovementTotal.byCurrency(List.of(moved, other.moved)).getFirst(),
+                    open.add(other.open),
+                    unpaid.add(other.unpaid));
         }
     }
 
@@ -82,7 +77,7 @@ public record RefundSearch(Transactions transactions, List<String> metadataField
     }
 
     /**
-     * The sums of all matches, by currency and state. Takes seconds for a million refunds, which may change meanwhile.
+     * The sums of all matches, by currency. Takes seconds for a million refunds, which may change meanwhile.
      *
      * @param onlyIfQuick whether to return null if more refunds must be searched than one statement examines
      */
@@ -99,7 +94,7 @@ public record RefundSearch(Transactions transactions, List<String> metadataField
             }
             transactions
                     .read(tx -> plan.sums(tx, window))
-                    .forEach(sum -> sums.merge(sum.currency() + sum.state() + sum.declared(), sum, Sum::plus));
+                    .forEach(sum -> sums.merge(sum.moved().currency(), sum, Sum::plus));
         } while (next != null);
         return List.copyOf(sums.values());
     }
@@ -114,6 +109,21 @@ public record RefundSearch(Transactions transactions, List<String> metadataField
             page.items().forEach(reader);
             next = page.next();
         } while (next != null);
+    }
+
+    /** Gives the refund that one of these movements pays, or null if it pays none. Takes one statement. */
+    public Function<MovementEntry, @Nullable RefundWithExtras> refundsOf(List<MovementEntry> movements) {
+        Field<Long> movementId = MONEY_MOVEMENTS.ID.as("movement_id");
+        Map<Long, RefundWithExtras> found = transactions.read(tx -> RefundQueries.selectRefund(tx)
+                .select(movementId)
+                .from(MONEY_MOVEMENTS
+                        .forceIndex("PRIMARY")
+                        .straightJoin(REFUND_JOBS.forceIndex("PRIMARY"))
+                        .on(REFUND_JOBS.ID.eq(MONEY_MOVEMENTS.JOB_ID)))
+                .where(MONEY_MOVEMENTS.ID.in(
+                        movements.stream().map(MovementEntry::id).toList()))
+                .fetchMap(row -> row.get(movementId), RefundQueries::toRefundWithExtras));
+        return movement -> found.get(movement.id());
     }
 
     /** The payments that {@link RefundFilter#text} finds: by an id in any case, or by the number at its end. */
@@ -132,10 +142,8 @@ public record RefundSearch(Transactions transactions, List<String> metadataField
      */
     public List<FoundPayment> paymentsOfAmount(Scope scope, RefundFilter filter, int limit) {
         String text = filter.text();
-        if (text == null
-                || !filter.states().isEmpty()
-                || filter.paidOnly()
-                || !filter.ids().equals(RefundFilter.Ids.ANY)) {
+        if (text == null || !filter.states().isEmpty() || !filter.ids().equals(RefundFilter.Ids.ANY)) {
+
             return List.of();
         }
         return transactions.read(tx -> SearchedAmount.readingsOf(text).stream()
@@ -223,13 +231,7 @@ public record RefundSearch(Transactions transactions, List<String> metadataField
                     filter.ids().batchId() == null
                             ? DSL.noCondition()
                             : REFUND_JOBS.BATCH_ID.eq(filter.ids().batchId()),
-                    filter.paidOnly()
-                            ? REFUND_JOBS.MOVED_MINOR.isNotNull().andNot(IS_MADE_ELSEWHERE)
-                            : DSL.noCondition(),
-                    within(
-                            filter.paidOnly() ? REFUND_JOBS.CLOSED_AT : REFUND_JOBS.CREATED_AT,
-                            filter.from(),
-                            filter.until()));
+                    within(REFUND_JOBS.CREATED_AT, filter.from(), filter.until()));
             return new SearchPlan(SearchCandidates.of(filter, text, wanted), wanted);
         }
 
@@ -266,25 +268,31 @@ public record RefundSearch(Transactions transactions, List<String> metadataField
         }
 
         List<Sum> sums(Tx tx, Window window) {
-            Field<String> currency = DSL.coalesce(REFUND_JOBS.MOVED_CURRENCY, REFUND_JOBS.CURRENCY)
-                    .as("moved_in");
-            Field<Boolean> declared = DSL.field(IS_MADE_ELSEWHERE).as("declared");
-            return tx.select(
-                            currency,
-                            REFUND_JOBS.STATE,
-                            declared,
+            Field<Long> requested = REFUND_JOBS.AMOUNT_MINOR;
+            Condition isUnpaid = REFUND_JOBS.STATE.in(RefundState.FAILED, RefundState.CANCELLED);
+            List<Sum> sums = new ArrayList<>(tx.select(
+                            REFUND_JOBS.CURRENCY,
                             DSL.count(),
-                            DSL.sum(DSL.coalesce(REFUND_JOBS.MOVED_MINOR, REFUND_JOBS.AMOUNT_MINOR)))
+                            DSL.sum(DSL.when(REFUND_JOBS.CLOSED_AT.isNotNull(), 0L)
+                                    .when(Movements.HAS_PAID_REFUND, 0L)
+                                    .otherwise(requested)),
+                            DSL.sum(DSL.when(isUnpaid, requested).otherwise(0L)))
                     .from(joinRefunds(window.table()))
                     .where(wanted)
-                    .groupBy(currency, REFUND_JOBS.STATE, declared)
-                    .orderBy(currency)
+                    .groupBy(REFUND_JOBS.CURRENCY)
                     .fetch(row -> new Sum(
-                            row.value1(),
                             row.value2(),
-                            row.value3(),
-                            row.value4(),
-                            row.value5().toBigIntegerExact()));
+                            MovementTotal.none(row.value1()),
+                            row.value3().toBigIntegerExact(),
+                            row.value4().toBigIntegerExact())));
+            tx.select(MovementTotal.COLUMNS)
+                    .from(joinRefunds(window.table())
+                            .straightJoin(Movements.BY_PAYMENT)
+                            .on(Movements.PAYS_REFUND))
+                    .where(wanted)
+                    .groupBy(MovementTotal.GROUPS)
+                    .forEach(group -> sums.add(new Sum(0, MovementTotal.of(group), BigInteger.ZERO, BigInteger.ZERO)));
+            return sums;
         }
 
         private static Table<?> joinRefunds(Table<?> candidates) {

@@ -2,7 +2,6 @@ package dev.refundfence.engine.report;
 
 import static dev.refundfence.engine.db.Filters.equalIfGiven;
 import static dev.refundfence.engine.db.Filters.within;
-import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.engine.db.PageCursor;
@@ -44,7 +43,7 @@ record SearchCandidates(
     private static final int SCATTERED_WINDOW_SIZE = 1_000;
 
     static final Field<Long> ID = DSL.field(DSL.name("candidates", "id"), Long.class);
-    static final Field<Instant> AT = DSL.field(DSL.name("candidates", "at"), OUTFLOWS.BOOKED_AT.getDataType());
+    static final Field<Instant> AT = DSL.field(DSL.name("candidates", "at"), REFUND_JOBS.CREATED_AT.getDataType());
 
     /** {@code table} has the columns {@link #ID} and {@link #AT}. {@code last}: the window's oldest row; null if no window follows. */
     record Window(Table<?> table, @Nullable PageCursor last) {}
@@ -73,14 +72,7 @@ record SearchCandidates(
             Range ofBatch = new Range("ix_refund_jobs_batch_created", REFUND_JOBS.BATCH_ID.eq(ids.batchId()));
             return byRequestTime(filter, List.of(ofBatch), ADJACENT_WINDOW_SIZE);
         }
-        if (filter.paidOnly()) {
-            Range booked = new Range(
-                    OUTFLOWS.forceIndex("ix_outflows_booked"),
-                    OUTFLOWS.BOOKED_AT.isNotNull(),
-                    OUTFLOWS.BOOKED_AT,
-                    OUTFLOWS.JOB_ID);
-            return new SearchCandidates(List.of(booked), filter.from(), filter.until(), ADJACENT_WINDOW_SIZE);
-        }
+
         List<Range> narrower = rangesByCallerAndState(filter);
         return narrower.isEmpty()
                 ? byRequestTime(
@@ -88,10 +80,8 @@ record SearchCandidates(
                 : byRequestTime(filter, narrower, SCATTERED_WINDOW_SIZE);
     }
 
-    // With paidOnly the filter's period is about when refunds were paid. Its start is then not applied to the request
-    // time, because a refund may have been requested long before it was paid.
     private static SearchCandidates byRequestTime(RefundFilter filter, List<Range> ranges, int size) {
-        return new SearchCandidates(ranges, filter.paidOnly() ? null : filter.from(), filter.until(), size);
+        return new SearchCandidates(ranges, filter.from(), filter.until(), size);
     }
 
     // The index is forced, because otherwise the server may read all of the caller's refunds to save a sort.

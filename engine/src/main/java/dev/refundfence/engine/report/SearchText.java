@@ -1,6 +1,7 @@
 package dev.refundfence.engine.report;
 
 import static dev.refundfence.engine.schema.Tables.METADATA_INDEX;
+import static dev.refundfence.engine.schema.Tables.MONEY_MOVEMENTS;
 import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
 import static dev.refundfence.engine.schema.Tables.PAYMENTS;
 import static dev.refundfence.engine.schema.Tables.PAYMENT_ALIASES;
@@ -28,6 +29,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jooq.Condition;
 import org.jooq.Record1;
+import org.jooq.Record2;
+import org.jooq.Result;
 import org.jooq.Select;
 import org.jooq.TableField;
 import org.jooq.impl.DSL;
@@ -35,18 +38,28 @@ import org.jooq.impl.DSL;
 /**
  * Turns the text of the operators' search box into SQL, trying it as an id, a bank reference, a value of metadata and an amount. {@code matches} selects the
  * matching rows of {@code refund_jobs}, which all lie in the index {@code ranges}.
+ * {@code matchesMovement} selects the rows of {@code money_movements} that match even without a refund.
  */
-record SearchText(List<Range> ranges, Condition matches) {
+record SearchText(List<Range> ranges, Condition matches, Condition matchesMovement) {
 
     // An order number as a customer writes it: 20377, #20377, order 20377.
     private static final Pattern ORDER_NUMBER = Pattern.compile("(?:\\p{L}+[.:]?\\h+){0,2}#?(\\d{1,20})");
     private static final Pattern ID_ENDING_IN_DIGITS = Pattern.compile("(.*\\D)?(\\d+)");
     private static final int PREFIX_SAMPLE_SIZE = 200;
     private static final int MAX_PREFIXES = 10;
+    private static final int MAX_UNREQUESTED = 1_000;
 
     static SearchText of(Tx tx, String text, List<String> metadataFields) {
         Set<String> ids = possibleIds(tx, text);
-        Condition named = REFUND_JOBS.ID.in(refundIdsMatching(tx, text, ids));
+        List<SearchedAmount> amounts = SearchedAmount.readingsOf(text);
+        List<Long> refundIds = new ArrayList<>(refundIdsMatching(tx, text, ids));
+        if (!amounts.isEmpty()) {
+            newestUnrequested(tx, amounts).getValues(MONEY_MOVEMENTS.JOB_ID).stream()
+                    .filter(Objects::nonNull)
+                    .forEach(refundIds::add);
+        }
+        Condition named = REFUND_JOBS.ID.in(refundIds);
+        List<Condition> movements = new ArrayList<>(List.of(DSL.falseCondition()));
         List<Range> ranges = new ArrayList<>(List.of(new Range("PRIMARY", named)));
         List<Condition> matches = new ArrayList<>(List.of(named));
         for (PaymentsRecord payment : paymentsMatching(tx, text, ids)) {
@@ -54,6 +67,7 @@ record SearchText(List<Range> ranges, Condition matches) {
                     REFUND_JOBS.CALLER.eq(payment.getCaller()).and(REFUND_JOBS.PAYMENT_ID.eq(payment.getPaymentId()));
             ranges.add(new Range("ix_refund_jobs_payment", ofPayment));
             matches.add(ofPayment);
+            movements.add(Movements.isOfPayment(payment.getCaller(), payment.getPaymentId()));
         }
         for (String field : metadataFields) {
             Condition ofEntry = METADATA_INDEX.ENTRY_HASH.eq(MetadataIndex.hash(field, text));
@@ -68,12 +82,30 @@ record SearchText(List<Range> ranges, Condition matches) {
                             .where(METADATA_INDEX.JOB_ID.eq(REFUND_JOBS.ID), ofEntry))
                     .gt(0));
         }
-        for (SearchedAmount amount : SearchedAmount.readingsOf(text)) {
+        for (SearchedAmount amount : amounts) {
             Condition ofAmount = REFUND_JOBS.AMOUNT_MINOR.eq(amount.minor());
             ranges.add(new Range("ix_refund_jobs_amount", ofAmount));
             matches.add(ofAmount.and(REFUND_JOBS.CURRENCY.in(amount.currencies())));
+            movements.add(MONEY_MOVEMENTS
+                    .AMOUNT_MINOR
+                    .in(amount.minor(), -amount.minor())
+                    .and(MONEY_MOVEMENTS.CURRENCY.in(amount.currencies())));
         }
-        return new SearchText(ranges, DSL.or(matches));
+        return new SearchText(ranges, DSL.or(matches), DSL.or(movements));
+    }
+
+    /** The newest movements that paid one of these amounts although no refund requested it, each with its refund's ID or null. */
+    static Result<Record2<Long, Long>> newestUnrequested(Tx tx, List<SearchedAmount> amounts) {
+        return tx.fetch(amounts.stream()
+                .<Select<Record2<Long, Long>>>map(amount -> DSL.select(MONEY_MOVEMENTS.ID, MONEY_MOVEMENTS.JOB_ID)
+                        .from(MONEY_MOVEMENTS.forceIndex("ix_money_movements_unrequested"))
+                        .where(
+                                MONEY_MOVEMENTS.UNREQUESTED_MINOR.eq(amount.minor()),
+                                MONEY_MOVEMENTS.CURRENCY.in(amount.currencies()))
+                        .orderBy(MONEY_MOVEMENTS.ID.desc())
+                        .limit(MAX_UNREQUESTED))
+                .reduce(Select::unionAll)
+                .orElseThrow());
     }
 
     /**

@@ -61,10 +61,14 @@ record ComparedRefund(
         return difference == DifferenceKind.CAME_BACK ? unreversedOutflow != null : difference != null;
     }
 
+    String providerRefundId() {
+        return linesInFile.getFirst().providerRefundId();
+    }
+
     boolean isRecordedPaidUnderSameId() {
         return recorded != null
                 && recorded.bookedAt() != null
-                && linesInFile.getFirst().providerRefundId().equals(recorded.providerRefundId());
+                && providerRefundId().equals(recorded.providerRefundId());
     }
 
     /**

@@ -54,15 +54,15 @@ record RecordMatcher(Tx tx, String provider, String account) {
         }
     }
 
-    /** Selects a row of {@code refund_jobs} for display, with the given paid amount or, where that is null, the requested amount. */
-    static SelectField<InBooks> refundSummaryField(Field<Long> bookedMinor, Field<String> bookedCurrency) {
+    /** Selects a row of {@code refund_jobs} for display, with its paid amount or, where that is null, the requested amount. */
+    private static SelectField<InBooks> refundSummaryField() {
         return DSL.row(
                         REFUND_JOBS.CALLER,
                         REFUND_JOBS.OPERATION_KEY,
                         REFUND_JOBS.PAYMENT_ID,
                         REFUND_JOBS.STATE,
-                        DSL.coalesce(bookedMinor, REFUND_JOBS.AMOUNT_MINOR),
-                        DSL.coalesce(bookedCurrency, REFUND_JOBS.CURRENCY))
+                        DSL.coalesce(REFUND_JOBS.MOVED_MINOR, REFUND_JOBS.AMOUNT_MINOR),
+                        DSL.coalesce(REFUND_JOBS.MOVED_CURRENCY, REFUND_JOBS.CURRENCY))
                 .mapping((caller, key, paymentId, state, minor, currency) ->
                         new InBooks(caller, key, paymentId, state.word(), new Money(minor, currency)));
     }
@@ -153,7 +153,7 @@ record RecordMatcher(Tx tx, String provider, String account) {
     private Map<String, Refund> findRefundsBy(Field<String> column, Table<?> jobs, Collection<String> values) {
         return tx.select(
                         column.as("found_by"),
-                        refundSummaryField(REFUND_JOBS.MOVED_MINOR, REFUND_JOBS.MOVED_CURRENCY),
+                        refundSummaryField(),
                         REFUND_JOBS.PROVIDER_REFUND_ID,
                         DSL.when(REFUND_JOBS.MOVED_MINOR.isNotNull(), REFUND_JOBS.CLOSED_AT))
                 .from(jobs)

@@ -43,8 +43,7 @@ public record Statement(
     }
 
     /**
-     * The sums of one currency. "In books" means in our records: the refunds recorded as paid that the file names, plus those of the file's
-     * period that no file names. {@code carriedOver} are refunds from before that period that no file names; they are in no other sum.
+     * The sums of one currency. "In books" means in our list of money movements: the refunds and returns that the file names, plus those that occurred in the file's period and that no file names. {@code carriedOver} are refunds from before that period that no file names; they are in no other sum.
      */
     public record Total(
             String currency,

@@ -2,6 +2,7 @@ package dev.refundfence.engine.settlement;
 
 import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.core.Money;
+import dev.refundfence.engine.settlement.RefundMovements.Moved;
 import dev.refundfence.engine.settlement.Statement.Count;
 import dev.refundfence.engine.settlement.Statement.Difference;
 import dev.refundfence.engine.settlement.Statement.Sum;
@@ -42,7 +43,7 @@ final class StatementBuilder {
     private long refundsBeforeSince;
     private long amountsNotCompared;
     private long bookedAfterLastRow;
-    private @Nullable Instant earliestRecordedPaidAt;
+    private @Nullable Instant earliestPaidAt;
 
     void addToColumn(Column column, Money amount) {
         sumsByCurrency
@@ -50,29 +51,32 @@ final class StatementBuilder {
                 .merge(column, new Sum(1, amount.minor()), Sum::plus);
     }
 
-    void addToTotals(ComparedRefund refund) {
+    /** Each line of the file is set against one of the refund's {@code movements}. Its other movements belong to other files. */
+    void addToTotals(ComparedRefund refund, List<Moved> movements) {
+        List<Moved> unmatched = new ArrayList<>(movements);
         for (SettlementLine line : refund.linesInFile()) {
-            if (line.status() != Status.FAILED) {
-                addToColumn(
-                        line.status() == Status.SUCCEEDED ? Column.REFUNDED_IN_FILE : Column.CAME_BACK_IN_FILE,
-                        line.amount());
+            if (line.status() == Status.FAILED) {
+                continue;
             }
+            boolean isReturn = line.status() == Status.RETURNED;
+            addToColumn(isReturn ? Column.CAME_BACK_IN_FILE : Column.REFUNDED_IN_FILE, line.amount());
+            unmatched.stream()
+                    .filter(moved -> moved.isReturn() == isReturn)
+                    .findFirst()
+                    .ifPresent(moved -> {
+                        unmatched.remove(moved);
+                        addToColumn(isReturn ? Column.CAME_BACK_IN_BOOKS : Column.REFUNDED_IN_BOOKS, moved.amount());
+                    });
         }
-        RecordMatcher.Refund books = refund.recorded();
-        if (books == null || books.bookedAt() == null || !refund.isRecordedPaidUnderSameId()) {
+        if (movements.isEmpty()) {
             return;
         }
-        if (ComparedRefund.hasLineWithStatus(refund.linesInFile(), Status.SUCCEEDED)) {
-            addToColumn(Column.REFUNDED_IN_BOOKS, books.inBooks().amount());
-        }
-        if (ComparedRefund.hasLineWithStatus(refund.linesInFile(), Status.RETURNED) && books.hasReturned()) {
-            addToColumn(Column.CAME_BACK_IN_BOOKS, books.inBooks().amount());
-        }
-        if (!refund.linesInFile().getFirst().isComparableTo(books.inBooks().amount())) {
+        Moved first = movements.getFirst();
+        if (!refund.linesInFile().getFirst().isComparableTo(first.amount())) {
             amountsNotCompared++;
         }
-        if (earliestRecordedPaidAt == null || books.bookedAt().isBefore(earliestRecordedPaidAt)) {
-            earliestRecordedPaidAt = books.bookedAt();
+        if (earliestPaidAt == null || first.occurredAt().isBefore(earliestPaidAt)) {
+            earliestPaidAt = first.occurredAt();
         }
     }
 
@@ -87,7 +91,7 @@ final class StatementBuilder {
         }
     }
 
-    void countPaidAfterFilePeriod(int refunds) {
+    void countPaidAfterFilePeriod(long refunds) {
         bookedAfterLastRow += refunds;
     }
 
@@ -95,10 +99,10 @@ final class StatementBuilder {
         refundsBeforeSince++;
     }
 
-    /** The earliest time at which we recorded one of the file's refunds as paid; null if we recorded none. */
+    /** The earliest time at which one of the file's refunds was paid; null if we know of none. */
     @Nullable
-    Instant earliestRecordedPaidAt() {
-        return earliestRecordedPaidAt;
+    Instant earliestPaidAt() {
+        return earliestPaidAt;
     }
 
     Statement build(SettlementFile file, Instant now, Instant since, Instant until) {

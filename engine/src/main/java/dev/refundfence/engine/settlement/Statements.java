@@ -11,6 +11,7 @@ import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.db.Tx;
 import dev.refundfence.engine.review.Orphans;
 import dev.refundfence.engine.settlement.AbsentRefunds.Absent;
+import dev.refundfence.engine.settlement.RefundMovements.Moved;
 import dev.refundfence.engine.settlement.SettlementFile.Content;
 import dev.refundfence.engine.settlement.Statement.Difference;
 import dev.refundfence.engine.settlement.Statement.Explanation;
@@ -59,11 +60,15 @@ public final class Statements {
         StatementBuilder builder = new StatementBuilder();
         new FileComparison(transactions, file).forEachChunk((batch, linesDone) -> {
             List<Difference> found = new ArrayList<>();
+            List<String> ids = batch.refunds().stream()
+                    .map(ComparedRefund::providerRefundId)
+                    .toList();
+            Map<String, List<Moved>> movements = transactions.read(tx -> RefundMovements.find(tx, file.content(), ids));
             for (ComparedRefund refund : batch.refunds()) {
                 if (allLinesAreBefore(refund.linesInFile(), since)) {
                     builder.countSkippedAsTooOld();
                 } else {
-                    builder.addToTotals(refund);
+                    builder.addToTotals(refund, movements.getOrDefault(refund.providerRefundId(), List.of()));
                     toDifference(refund).forEach(found::add);
                 }
             }
@@ -73,7 +78,7 @@ public final class Statements {
                     .forEach(found::add);
             withExplanations(file.content(), found).forEach(builder::addDifference);
         });
-        Instant periodStart = since == null ? periodFrom(file, builder.earliestRecordedPaidAt()) : since;
+        Instant periodStart = since == null ? periodFrom(file, builder.earliestPaidAt()) : since;
         Instant from = since == null ? startOfSearchForAbsentRefunds(file, periodStart) : since;
         Consumer<List<Absent>> add = found -> {
             found.forEach(refund -> addToTotals(builder, refund, periodStart));
@@ -87,12 +92,13 @@ public final class Statements {
         AbsentRefunds absent = absentRefunds(file);
         Instant until = periodUntil(file, now);
         absent.forEachChunk(from, until, add);
-        add.accept(absent.absentReturns(from, until));
+
         if (file.content().periodUntil() != null) {
             absent.forEachChunk(
                     until.plus(1, ChronoUnit.MICROS),
                     until.plus(delay),
-                    later -> builder.countPaidAfterFilePeriod(later.size()));
+                    later -> builder.countPaidAfterFilePeriod(
+                            later.stream().filter(refund -> !refund.isReturn()).count()));
         }
         return builder.build(file, now, from, until);
     }
@@ -105,7 +111,7 @@ public final class Statements {
     }
 
     private static void addToTotals(StatementBuilder builder, Absent refund, Instant periodFrom) {
-        if (!refund.bookedAt().isBefore(periodFrom)) {
+        if (!refund.occurredAt().isBefore(periodFrom)) {
             builder.addToColumn(
                     refund.isReturn()
                             ? StatementBuilder.Column.CAME_BACK_IN_BOOKS
@@ -257,7 +263,7 @@ public final class Statements {
     }
 
     private static Difference toDifference(Absent refund, Instant dueBefore) {
-        boolean isDue = !refund.bookedAt().isAfter(dueBefore);
+        boolean isDue = !refund.occurredAt().isAfter(dueBefore);
         DifferenceKind kind = isDue ? DifferenceKind.MISSING : DifferenceKind.NOT_YET;
         return new Difference(
                 kind.word(),

@@ -50,6 +50,8 @@ class SchemaTest {
                 "DELETE FROM refund_jobs",
                 "DELETE FROM payments",
                 "DELETE FROM outflows",
+                "UPDATE money_movements SET amount_minor = 1",
+                "DELETE FROM money_movements",
                 "UPDATE cases SET digest = 'x'",
                 "UPDATE operation_keys SET operation_key = 'x'",
                 "DELETE FROM operation_keys",

@@ -9,7 +9,6 @@ import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.refund.MetadataIndex;
 import dev.refundfence.engine.report.RefundFilter.Ids;
 import dev.refundfence.refund.RefundState;
-import java.math.BigInteger;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,8 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class RefundSearchTest {
     private static final Instant SECOND_DAY = Instant.parse("2026-03-02T00:00:00Z");
     private static final Instant THIRD_DAY = Instant.parse("2026-03-03T00:00:00Z");
-    private static final String TABLES =
-            " FROM refund_jobs j LEFT JOIN (SELECT job_id, booked_at FROM outflows) b ON b.job_id = j.id WHERE ";
+    private static final String TABLES = " FROM refund_jobs j WHERE ";
 
     private static StoreFixture store;
     private static RefundSearch search;
@@ -54,13 +52,17 @@ class RefundSearchTest {
                     TIMESTAMP '2026-03-01 00:00:00' + INTERVAL n - IF(n % 3 = 0, 20, 0) MINUTE, '2026-03-01', '2026-03-01'
                 FROM numbers""");
         store.rows.execute("""
-                UPDATE refund_jobs SET moved_minor = amount_minor - id % 2, moved_currency = IF(id % 500 = 1, 'USD', NULL),
+                UPDATE refund_jobs SET moved_minor = amount_minor - id % 2,
                     closed_at = DATE(created_at) + INTERVAL id % 30 HOUR
                 WHERE state = 'succeeded'""");
         store.rows.execute("""
-                INSERT INTO outflows (provider, provider_account, kind, reference, caller, payment_id, job_id, source, state,
-                    booked_at)
-                SELECT provider, provider_account, 'refund', provider_refund_id, caller, payment_id, id, 'send', 'confirmed', closed_at
+                INSERT INTO outflows (id, provider, provider_account, kind, reference, caller, payment_id, job_id, source, state)
+                SELECT id, provider, provider_account, 'refund', provider_refund_id, caller, payment_id, id, 'send', 'confirmed'
+                FROM refund_jobs WHERE state = 'succeeded'""");
+        store.rows.execute("""
+                INSERT INTO money_movements (id, outflow_id, kind, type, caller, payment_id, job_id, amount_minor, currency,
+                    recorded_at, occurred_at)
+                SELECT id, id, 'refund', 'paid', caller, payment_id, id, moved_minor, currency, closed_at, closed_at
                 FROM refund_jobs WHERE state = 'succeeded'""");
         store.rows.execute("""
                 INSERT INTO payments (caller, payment_id, provider, provider_account, provider_payment_id, currency,
@@ -97,7 +99,7 @@ class RefundSearchTest {
     }
 
     private static RefundFilter text(String text) {
-        return new RefundFilter(text, Set.of(), null, null, null, false, null, null, Ids.ANY);
+        return new RefundFilter(text, Set.of(), null, null, null, null, null, Ids.ANY);
     }
 
     private static List<String> keys(RefundSearch.Page page) {
@@ -178,10 +180,10 @@ class RefundSearchTest {
     void search_by_amount_respects_filters_and_the_result_limit() {
         assertThat(paymentsOfAmount(text("84.90"), 2)).isEqualTo("eur-new usd");
         assertThat(Stream.of(
-                        new RefundFilter("84.90", Set.of(), "ledger", null, null, false, null, null, Ids.ANY),
-                        new RefundFilter("84.90", Set.of(), null, "kiosk", null, false, null, null, Ids.ANY),
-                        new RefundFilter("84.90", Set.of(), null, null, "USD", false, null, null, Ids.ANY),
-                        new RefundFilter("84.90", Set.of(), null, null, null, false, SECOND_DAY, THIRD_DAY, Ids.ANY)))
+                        new RefundFilter("84.90", Set.of(), "ledger", null, null, null, null, Ids.ANY),
+                        new RefundFilter("84.90", Set.of(), null, "kiosk", null, null, null, Ids.ANY),
+                        new RefundFilter("84.90", Set.of(), null, null, "USD", null, null, Ids.ANY),
+                        new RefundFilter("84.90", Set.of(), null, null, null, SECOND_DAY, THIRD_DAY, Ids.ANY)))
                 .extracting(filter -> paymentsOfAmount(filter, 1))
                 .containsOnly("usd");
     }
@@ -220,11 +222,11 @@ class RefundSearchTest {
         String second = " >= '2026-03-02' AND %s < '2026-03-03'";
         return Stream.of(
                 Arguments.of(
-                        new RefundFilter(null, Set.of(), "stripe", "kiosk", "JPY", false, null, null, Ids.ANY),
+                        new RefundFilter(null, Set.of(), "stripe", "kiosk", "JPY", null, null, Ids.ANY),
                         "j.provider = 'stripe' AND j.caller = 'kiosk' AND j.currency = 'JPY'"),
                 Arguments.of(
                         new RefundFilter(
-                                null, Set.of(RefundState.SUCCEEDED), "stripe", null, "KWD", false, null, null, Ids.ANY),
+                                null, Set.of(RefundState.SUCCEEDED), "stripe", null, "KWD", null, null, Ids.ANY),
                         "state = 'succeeded' AND provider = 'stripe' AND j.currency = 'KWD'"),
                 Arguments.of(
                         new RefundFilter(
@@ -233,30 +235,18 @@ class RefundSearchTest {
                                 null,
                                 null,
                                 null,
-                                false,
                                 null,
                                 null,
                                 Ids.ANY),
                         "state = 'failed'"),
                 Arguments.of(
-                        new RefundFilter(
-                                null, Set.of(RefundState.FAILED), null, "shop", "EUR", false, null, null, Ids.ANY),
+                        new RefundFilter(null, Set.of(RefundState.FAILED), null, "shop", "EUR", null, null, Ids.ANY),
                         "state = 'failed' AND j.caller = 'shop' AND j.currency = 'EUR'"),
                 Arguments.of(
-                        new RefundFilter(null, Set.of(), null, null, null, false, SECOND_DAY, THIRD_DAY, Ids.ANY),
+                        new RefundFilter(null, Set.of(), null, null, null, SECOND_DAY, THIRD_DAY, Ids.ANY),
                         "created_at" + second.formatted("created_at")),
                 Arguments.of(
-                        new RefundFilter(null, Set.of(), null, null, null, true, SECOND_DAY, THIRD_DAY, Ids.ANY),
-                        "booked_at" + second.formatted("booked_at")),
-                Arguments.of(
-                        new RefundFilter(null, Set.of(), "ledger", null, "EUR", true, null, null, Ids.ANY),
-                        "job_id IS NOT NULL AND provider = 'ledger' AND j.currency = 'EUR'"),
-                Arguments.of(
-                        new RefundFilter("15.00", Set.of(), null, null, null, true, SECOND_DAY, THIRD_DAY, Ids.ANY),
-                        "j.amount_minor = 1500 AND j.currency = 'EUR' AND booked_at" + second.formatted("booked_at")),
-                Arguments.of(
-                        new RefundFilter(
-                                null, Set.of(RefundState.SUCCEEDED), null, "kiosk", null, false, null, null, Ids.ANY),
+                        new RefundFilter(null, Set.of(RefundState.SUCCEEDED), null, "kiosk", null, null, null, Ids.ANY),
                         "state = 'succeeded' AND j.caller = 'kiosk'"),
                 Arguments.of(
                         RefundFilter.ofPayment(new Caller("shop"), "pay-3"),
@@ -268,7 +258,6 @@ class RefundSearchTest {
                                 null,
                                 "shop",
                                 null,
-                                false,
                                 null,
                                 null,
                                 new Ids(null, null, "74012345678901234567890", null)),
@@ -280,10 +269,9 @@ class RefundSearchTest {
     @ParameterizedTest(name = "{1}")
     @MethodSource("filters")
     void search_results_include_every_matching_refund_exactly_once(RefundFilter filter, String condition) {
-        String order =
-                filter.paidOnly() && filter.text() == null ? "booked_at DESC, id DESC" : "created_at DESC, id DESC";
+
         List<String> expected = store.transactions.read(
-                sql -> sql.fetch("SELECT operation_key" + TABLES + condition + " ORDER BY " + order)
+                sql -> sql.fetch("SELECT operation_key" + TABLES + condition + " ORDER BY created_at DESC, id DESC")
                         .getValues(0, String.class));
         List<String> paged = new ArrayList<>();
         PageCursor next = null;
@@ -296,29 +284,57 @@ class RefundSearchTest {
         search.forEach(Scope.ALL, filter, found -> exported.add(found.refund().operationKey()));
 
         assertThat(expected).isNotEmpty().isEqualTo(paged).isEqualTo(exported);
-        assertThat(search.sums(Scope.ALL, filter, false)).containsExactlyInAnyOrderElementsOf(plainSums(condition));
+        assertThat(search.sums(Scope.ALL, filter, false))
+                .map(sum -> sum.moved().currency() + " " + sum.count() + " "
+                        + sum.moved().net())
+                .isEqualTo(plainSums(condition));
+    }
+
+    static Stream<Arguments> movementFilters() {
+        return Stream.of(
+                Arguments.of(RefundFilter.ofPeriod(null, null), "TRUE"),
+                Arguments.of(RefundFilter.ofPeriod(SECOND_DAY, THIRD_DAY), "DATE(closed_at) = '2026-03-02'"),
+                Arguments.of(
+                        new RefundFilter(null, Set.of(), "ledger", "kiosk", "EUR", null, null, Ids.ANY),
+                        "provider = 'ledger' AND caller = 'kiosk' AND currency = 'EUR'"),
+                Arguments.of(text("15.00"), "amount_minor = 1500 AND currency = 'EUR'"));
+    }
+
+    @ParameterizedTest(name = "{1}")
+    @MethodSource("movementFilters")
+    void movements_are_listed_once_in_either_order_and_added_up(RefundFilter filter, String condition) {
+        String paid = "state = 'succeeded' AND " + condition;
+        List<Long> expected =
+                store.transactions.read(sql -> sql.fetch("SELECT id" + TABLES + paid + " ORDER BY closed_at, id")
+                        .getValues(0, Long.class));
+
+        for (Movements.Order order : Movements.Order.values()) {
+            List<Long> listed = new ArrayList<>();
+            store.engine.movements.forEachPage(
+                    Scope.ALL, filter, order, page -> page.forEach(movement -> listed.add(movement.id())));
+            assertThat(listed)
+                    .isNotEmpty()
+                    .isEqualTo(order == Movements.Order.OLDEST_FIRST ? expected : expected.reversed());
+        }
+        assertThat(store.engine.movements.totals(Scope.ALL, filter, false))
+                .map(total -> total.currency() + " " + total.refunds() + " " + total.net())
+                .isEqualTo(plainSums(paid));
     }
 
     @Test
     void search_omits_totals_if_too_many_refunds_match() {
-        assertThat(search.sums(
-                        Scope.ALL,
-                        new RefundFilter(null, Set.of(), null, null, null, true, SECOND_DAY, THIRD_DAY, Ids.ANY),
-                        true))
-                .containsExactlyInAnyOrderElementsOf(plainSums("DATE(booked_at) = '2026-03-02'"));
-        assertThat(search.sums(
-                        Scope.ALL, new RefundFilter(null, Set.of(), null, null, null, true, null, null, Ids.ANY), true))
+        assertThat(search.sums(Scope.ALL, RefundFilter.ofPeriod(SECOND_DAY, THIRD_DAY), true))
+                .hasSize(3);
+        assertThat(search.sums(Scope.ALL, RefundFilter.ofPeriod(null, null), true))
+                .isNull();
+        assertThat(store.engine.movements.totals(Scope.ALL, RefundFilter.ofPeriod(null, null), true))
                 .isNull();
     }
 
-    private static List<RefundSearch.Sum> plainSums(String condition) {
-        return store.transactions.read(sql -> sql.fetch("SELECT COALESCE(moved_currency, j.currency), state, COUNT(*),"
-                        + " SUM(COALESCE(moved_minor, j.amount_minor))" + TABLES + condition + " GROUP BY 1, 2")
-                .map(row -> new RefundSearch.Sum(
-                        row.get(0, String.class),
-                        RefundState.of(row.get(1, String.class)),
-                        false,
-                        row.get(2, Long.class),
-                        row.get(3, BigInteger.class))));
+    private static List<String> plainSums(String condition) {
+        return store.transactions.read(
+                sql -> sql.fetch("SELECT CONCAT_WS(' ', currency, COUNT(*), COALESCE(SUM(moved_minor), 0))" + TABLES
+                                + condition + " GROUP BY currency ORDER BY currency")
+                        .getValues(0, String.class));
     }
 }

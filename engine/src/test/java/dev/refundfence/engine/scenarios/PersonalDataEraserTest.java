@@ -151,7 +151,7 @@ class PersonalDataEraserTest {
     }
 
     private List<String> keysFoundByName() {
-        var byName = new RefundFilter(NAME, Set.of(), null, null, null, false, null, null, RefundFilter.Ids.ANY);
+        var byName = new RefundFilter(NAME, Set.of(), null, null, null, null, null, RefundFilter.Ids.ANY);
         return store
                 .engineWith(settings -> settings.searchableMetadata(List.of("customer")))
                 .refundSearch

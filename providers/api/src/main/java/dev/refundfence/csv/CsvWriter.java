@@ -6,6 +6,7 @@ import java.io.OutputStream;
 import java.io.OutputStreamWriter;
 import java.io.UncheckedIOException;
 import java.io.Writer;
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -41,19 +42,21 @@ public final class CsvWriter {
         row((Object[]) header);
     }
 
-    /** Writes a row. Null becomes an empty cell. Text that a spreadsheet could run as a formula is prefixed with an apostrophe. */
+    /** Writes a row. Null becomes an empty cell. Text that a spreadsheet could run as a formula is prefixed with an apostrophe. A negative {@link BigDecimal} is not, so that a spreadsheet adds it up. */
     public void row(@Nullable Object... cells) {
         try {
-            format.printRecord(
-                    text,
-                    Stream.of(cells)
-                            .map(cell -> cell == null
-                                    ? ""
-                                    : formulaStart.matcher(cell.toString()).replaceAll("'"))
-                            .toArray());
+            format.printRecord(text, Stream.of(cells).map(this::toText).toArray());
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }
+    }
+
+    private String toText(@Nullable Object cell) {
+        return switch (cell) {
+            case null -> "";
+            case BigDecimal number -> number.toPlainString();
+            default -> formulaStart.matcher(cell.toString()).replaceAll("'");
+        };
     }
 
     /** Writes the buffered rows to the stream. Call it after the last row. */

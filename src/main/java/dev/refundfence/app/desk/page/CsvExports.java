@@ -59,10 +59,12 @@ public class CsvExports {
     }
 
     /** In major units, with a decimal point; null stays null. */
-    public static @Nullable String amount(@Nullable Money amount) {
-        return amount == null
-                ? null
-                : BigDecimal.valueOf(amount.minor(), Money.decimals(amount.currency()))
-                        .toPlainString();
+    public static @Nullable BigDecimal amount(@Nullable Money amount) {
+        return amount == null ? null : amount(amount.minor(), amount.currency());
+    }
+
+    /** In major units. {@code minor} may be negative. */
+    public static BigDecimal amount(long minor, String currency) {
+        return BigDecimal.valueOf(minor, Money.decimals(currency));
     }
 }

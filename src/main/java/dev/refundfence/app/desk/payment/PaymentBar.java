@@ -1,64 +1,73 @@
 package dev.refundfence.app.desk.payment;
 
 import dev.refundfence.app.desk.page.BarPart;
-import dev.refundfence.engine.books.Payments;
+import dev.refundfence.core.Money;
 import dev.refundfence.engine.books.Payments.StoredPayment;
+import dev.refundfence.engine.books.rules.Movement;
 import dev.refundfence.engine.books.rules.PaymentBooks.OutflowEntry;
+import dev.refundfence.engine.report.Movements;
 import dev.refundfence.engine.review.rules.ReviewState;
+import dev.refundfence.engine.types.MovementKind;
+import dev.refundfence.engine.types.OutflowKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
 
-/** Divides a payment's amount by where it went, for the bar on its page. Thread-safe. */
+/** Divides a payment's amount by where it went, for the bar on its page. What was paid comes from its money movements. Thread-safe. */
 @Component
-record PaymentBar(Payments balances) {
+record PaymentBar(Movements movements) {
 
     List<BarPart> parts(StoredPayment stored, ReviewState reviewState) {
-        Map<String, Long> external =
-                balances
-                        .externalMoney(
-                                stored.payment().caller(), stored.payment().paymentId(), Integer.MAX_VALUE)
-                        .stream()
-                        .filter(entry -> entry.outflow().lowersBalance())
-                        .collect(Collectors.toMap(
-                                entry -> entry.outflow().kind().word(), OutflowEntry::countedMinor, Long::sum));
-        // refundedMinor includes refunds that another system made, if the calling service told us of them with an
-        // operation key. The bar shows those under "by others", not among our refunds.
-        long declaredMinor = reviewState.outflows().stream()
-                .filter(entry -> entry.operationKey() != null)
-                .map(OutflowEntry::outflow)
-                .filter(outflow -> outflow.isHistory() && outflow.lowersBalance())
-                .mapToLong(outflow -> Objects.requireNonNull(outflow.amount()).minor())
+        Money captured = stored.payment().captured();
+        Map<MovementKind, Long> paid = movements.netByKind(stored.payment());
+        // The balance is also lowered by money that has not moved, or whose amount we do not know in this currency.
+        long unconfirmed = reviewState.outflows().stream()
+                .filter(entry -> entry.operationKey() == null || entry.outflow().kind() == OutflowKind.TRANSFER)
+                .filter(entry -> !Movement.hasMoved(entry.outflow())
+                        || !Objects.requireNonNull(entry.outflow().amount())
+                                .currency()
+                                .equals(captured.currency()))
+                .mapToLong(OutflowEntry::countedMinor)
                 .sum();
-        double minorPerPercent = (stored.payment().captured().minor() + stored.excessMinor()) / 100.0;
-        List<BarPart> parts = new ArrayList<>();
-        addBarPart(parts, "common.given_back", "ours", stored.refundedMinor() - declaredMinor, minorPerPercent);
-        addBarPart(parts, "payment.on_its_way", "open", stored.reservedMinor(), minorPerPercent);
-        addBarPart(
-                parts,
+        long inProgress = stored.reservedMinor()
+                + stored.refundedMinor()
+                + stored.externalMinor()
+                - unconfirmed
+                - paid.values().stream().mapToLong(Long::longValue).sum();
+
+        var bar = new Bar(new ArrayList<>(), (captured.minor() + stored.excessMinor()) / 100.0);
+        bar.add("common.given_back", "ours", paid.getOrDefault(MovementKind.REFUND, 0L));
+        bar.add("payment.on_its_way", "open", Math.max(0, inProgress));
+        bar.add(
                 "payment.by_others",
                 "others",
-                external.getOrDefault("refund", 0L) + declaredMinor,
-                minorPerPercent);
-        if (external.containsKey("transfer")) {
-            addBarPart(parts, "payment.transferred", "transfer", external.get("transfer"), minorPerPercent);
-        }
-        if (external.containsKey("dispute")) {
-            addBarPart(parts, "payment.lost", "lost", external.get("dispute"), minorPerPercent);
-        }
-        if (external.containsKey("unexplained")) {
-            addBarPart(parts, "payment.unexplained", "others", external.get("unexplained"), minorPerPercent);
-        }
-        addBarPart(parts, "payment.left", "left", stored.refundableMinor(), minorPerPercent);
-        return parts;
+                paid.getOrDefault(MovementKind.EXTERNAL_REFUND, 0L)
+                        + paid.getOrDefault(MovementKind.EARLIER_REFUND, 0L));
+        bar.addIfAny("payment.transferred", "transfer", paid.getOrDefault(MovementKind.MANUAL_PAYOUT, 0L));
+        bar.addIfAny("payment.lost", "lost", paid.getOrDefault(MovementKind.CHARGEBACK, 0L));
+        bar.addIfAny("payment.unexplained", "others", paid.getOrDefault(MovementKind.UNEXPLAINED, 0L));
+        bar.addIfAny("movements.unconfirmed", "open", unconfirmed);
+        bar.add("payment.left", "left", stored.refundableMinor());
+        return bar.parts();
     }
 
-    private static void addBarPart(
-            List<BarPart> parts, String label, String style, long minor, double minorPerPercent) {
-        parts.add(new BarPart(
-                label, style, minor, parts.stream().mapToDouble(BarPart::width).sum(), minor / minorPerPercent));
+    private record Bar(List<BarPart> parts, double minorPerPercent) {
+
+        void add(String label, String style, long minor) {
+            parts.add(new BarPart(
+                    label,
+                    style,
+                    minor,
+                    parts.stream().mapToDouble(BarPart::width).sum(),
+                    minor / minorPerPercent));
+        }
+
+        void addIfAny(String label, String style, long minor) {
+            if (minor != 0) {
+                add(label, style, minor);
+            }
+        }
     }
 }

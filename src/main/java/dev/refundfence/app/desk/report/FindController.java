@@ -8,24 +8,28 @@ import dev.refundfence.app.desk.page.RefundNames;
 import dev.refundfence.app.operator.CallerScoped;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.RefundKey;
+import dev.refundfence.csv.CsvWriter;
 import dev.refundfence.engine.batch.FoundLine;
 import dev.refundfence.engine.batch.LineSearch;
 import dev.refundfence.engine.books.Payments.StoredPayment;
 import dev.refundfence.engine.db.PageCursor;
 import dev.refundfence.engine.intake.RejectedRequests;
 import dev.refundfence.engine.intake.RejectedRequests.RejectedRequest;
+import dev.refundfence.engine.report.MovementEntry;
+import dev.refundfence.engine.report.Movements;
 import dev.refundfence.engine.report.RefundDetails;
 import dev.refundfence.engine.report.RefundFilter;
 import dev.refundfence.engine.report.RefundFilter.Ids;
 import dev.refundfence.engine.report.RefundQueries.RefundWithExtras;
 import dev.refundfence.engine.report.RefundSearch;
 import dev.refundfence.engine.report.RefundSearch.FoundPayment;
-import dev.refundfence.engine.report.RefundSearch.Sum;
+import dev.refundfence.engine.types.MovementKind;
+import dev.refundfence.engine.types.MovementType;
 import dev.refundfence.engine.worker.Providers;
 import dev.refundfence.refund.RefundState;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
-import java.math.BigInteger;
+import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.LinkedHashMap;
@@ -34,7 +38,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -47,7 +52,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.ModelAndView;
 
 /**
- * Finds refunds, payments and batch lines, and adds up and exports the refunds. The searched text may be personal, so the form posts it as {@code q}, and every
+ * Finds refunds, payments and batch lines, and adds up and exports the refunds. Filtered by refund date, it lists money movements instead. The searched text may be personal, so the form posts it as {@code q}, and every
  * address carries it encrypted, as {@code search}. A link may give an id as {@code q}.
  */
 @Controller
@@ -90,6 +95,7 @@ public class FindController {
             "reason");
 
     private final RefundSearch search;
+    private final Movements movements;
     private final LineSearch lines;
     private final RejectedRequests rejected;
     private final Providers providers;
@@ -98,6 +104,7 @@ public class FindController {
 
     FindController(
             RefundSearch search,
+            Movements movements,
             LineSearch lines,
             RejectedRequests rejected,
             Providers providers,
@@ -107,48 +114,9 @@ public class FindController {
         this.rejected = rejected;
         this.tokens = tokens;
         this.search = search;
+        this.movements = movements;
         this.providers = providers;
         this.exports = exports;
-    }
-
-    /**
-     * The sums of the found refunds in one currency, in minor units.
-     *
-     * @param givenBack our refunds that were paid, including those whose money came back later, so that a past day's sum never changes
-     * @param cameBack the part of {@code givenBack} whose money came back to us
-     * @param declared the refunds that other systems made and a calling service only told us of; they are in no other sum
-     */
-    record Total(
-            String currency,
-            long count,
-            BigInteger givenBack,
-            BigInteger cameBack,
-            BigInteger declared,
-            BigInteger open,
-            BigInteger paidAnotherWay,
-            BigInteger notPaid) {
-
-        static Total of(String currency, List<Sum> all) {
-            List<Sum> sums =
-                    all.stream().filter(sum -> sum.currency().equals(currency)).toList();
-            List<Sum> ours = sums.stream().filter(sum -> !sum.declared()).toList();
-            return new Total(
-                    currency,
-                    sums.stream().mapToLong(Sum::count).sum(),
-                    sumOf(ours, Set.of(RefundState.SUCCEEDED, RefundState.RETURNED)::contains),
-                    sumOf(ours, RefundState.RETURNED::equals),
-                    sumOf(sums.stream().filter(Sum::declared).toList(), any -> true),
-                    sumOf(ours, state -> !state.isClosed()),
-                    sumOf(ours, RefundState.PAID_ANOTHER_WAY::equals),
-                    sumOf(ours, Set.of(RefundState.FAILED, RefundState.CANCELLED)::contains));
-        }
-
-        private static BigInteger sumOf(List<Sum> sums, Predicate<RefundState> which) {
-            return sums.stream()
-                    .filter(sum -> which.test(sum.state()))
-                    .map(Sum::minor)
-                    .reduce(BigInteger.ZERO, BigInteger::add);
-        }
     }
 
     /** Reads nothing from the database, because a POST gets the connections of requests that write. */
@@ -175,8 +143,17 @@ public class FindController {
         // Read before the refunds, so that a request that is accepted in between is not missing from both.
         List<RejectedRequest> rejections =
                 text == null || after != null ? List.of() : rejected.search(user.scope(), text);
-        RefundSearch.Page page = search.page(user.scope(), filter, after, PAGE_SIZE);
-        PageCursor next = page.next();
+        boolean isByRefundDate = isByRefundDate(query);
+        RefundSearch.Page page = isByRefundDate
+                ? new RefundSearch.Page(List.of(), null)
+                : search.page(user.scope(), filter, after, PAGE_SIZE);
+        Movements.Page moved = isByRefundDate
+                ? movements.page(user.scope(), filter, Movements.Order.NEWEST_FIRST, after, PAGE_SIZE)
+                : new Movements.Page(List.of(), null);
+        PageCursor next = isByRefundDate ? moved.next() : page.next();
+        List<MovementEntry> external = isByRefundDate || after != null
+                ? List.of()
+                : movements.externalOfAmount(user.scope(), filter, MAX_PAYMENTS_OF_AMOUNT);
         List<StoredPayment> payments =
                 text == null || after != null ? List.of() : search.paymentsMatchingText(user.scope(), text);
         // One extra payment shows whether there are more.
@@ -191,10 +168,14 @@ public class FindController {
         boolean isOnlyText = given.with("zone", "").values().keySet().equals(Set.of("search"));
         // An amount does not identify an order, and 12800 can be both an order number and a price. So the operator
         // chooses.
-        String onlyMatch =
-                isOnlyText && next == null && matches.isComplete() && ofAmount.isEmpty() && rejections.isEmpty()
-                        ? linkToOnlyMatch(payments, refunds, otherLines, user)
-                        : null;
+        String onlyMatch = isOnlyText
+                        && next == null
+                        && matches.isComplete()
+                        && ofAmount.isEmpty()
+                        && external.isEmpty()
+                        && rejections.isEmpty()
+                ? linkToOnlyMatch(payments, refunds, otherLines, user)
+                : null;
         if (onlyMatch != null) {
             return new ModelAndView("redirect:" + onlyMatch);
         }
@@ -211,7 +192,9 @@ public class FindController {
                         ofAmount.stream().limit(MAX_PAYMENTS_OF_AMOUNT).toList())
                 .addAttribute("hasAllOfAmount", ofAmount.size() <= MAX_PAYMENTS_OF_AMOUNT)
                 .addAttribute("days", days)
-                .addAttribute("givenBack", filter.paidOnly())
+                .addAttribute("givenBack", isByRefundDate)
+                .addAttribute("movements", withoutEarlierRefunds(moved.items()))
+                .addAttribute("external", external)
                 .addAttribute("shortcuts", periodLinks(user))
                 .addAttribute(
                         "isFiltered",
@@ -232,10 +215,16 @@ public class FindController {
                 .addAttribute("isFirst", after == null)
                 .addAttribute(
                         "older", next == null ? null : query.withCursor(next).toUrl(PATH))
-                .addAttribute("searchedTo", next != null && page.items().size() < PAGE_SIZE ? next.sortTime() : null);
-        if (after == null) {
-            model.addAttribute(
-                    "totals", totalsByCurrency(search.sums(user.scope(), filter, given.get("sums") == null)));
+                .addAttribute(
+                        "searchedTo",
+                        next != null && page.items().size() + moved.items().size() < PAGE_SIZE
+                                ? next.sortTime()
+                                : null);
+        boolean onlyIfQuick = given.get("sums") == null;
+        if (after == null && isByRefundDate) {
+            model.addAttribute("moved", movements.totals(user.scope(), filter, onlyIfQuick));
+        } else if (after == null) {
+            model.addAttribute("totals", search.sums(user.scope(), filter, onlyIfQuick));
         }
         return new ModelAndView("find", model);
     }
@@ -301,6 +290,7 @@ public class FindController {
         String text = searchedText(query, user);
         DayRange days = DayRange.of(query, user.zone());
         RefundFilter filter = toRefundFilter(text, query, days);
+        boolean isByRefundDate = isByRefundDate(query);
         exports.export(
                 user,
                 "refunds",
@@ -308,7 +298,55 @@ public class FindController {
                 query.with("search", text == null ? "" : "hidden"),
                 response,
                 CSV_COLUMNS,
-                csv -> search.forEach(user.scope(), filter, found -> csv.row(csvCells(found, days.zone()))));
+                csv -> {
+                    if (isByRefundDate) {
+                        movements.forEachPage(
+                                user.scope(),
+                                filter,
+                                Movements.Order.NEWEST_FIRST,
+                                page -> write(csv, page, days.zone()));
+                    } else {
+                        search.forEach(user.scope(), filter, found -> csv.row(csvCells(found, days.zone())));
+                    }
+                });
+    }
+
+    /** A refund that another system made was only declared in this period, and is not part of "Refunded". */
+    private static List<MovementEntry> withoutEarlierRefunds(List<MovementEntry> movements) {
+        return movements.stream()
+                .filter(movement ->
+                        movement.kind() != MovementKind.EARLIER_REFUND || movement.type() == MovementType.RETURNED)
+                .toList();
+    }
+
+    /** Writes movements in the columns of refunds, so that {@code booked_amount} adds up to the page's "Refunded". */
+    private void write(CsvWriter csv, List<MovementEntry> page, ZoneId zone) {
+        Function<MovementEntry, @Nullable RefundWithExtras> refunds = search.refundsOf(page);
+        for (MovementEntry movement : withoutEarlierRefunds(page)) {
+
+            RefundWithExtras found = refunds.apply(movement);
+            RefundDetails.Refund refund = found == null ? null : found.refund();
+            BigDecimal amount = CsvExports.amount(movement.amountMinor(), movement.currency());
+            csv.row(
+                    movement.caller(),
+                    movement.operationKey(),
+                    movement.paymentId(),
+                    refund == null ? movement.kind().word() : refund.state(),
+                    refund == null
+                            ? amount
+                            : CsvExports.amount(
+                                    Long.signum(movement.amountMinor()) * refund.amountMinor(), refund.currency()),
+                    refund == null ? movement.currency() : refund.currency(),
+                    amount,
+                    movement.currency(),
+                    refund == null ? null : CsvExports.time(refund.createdAt(), zone),
+                    CsvExports.time(movement.recordedAt(), zone),
+                    movement.provider(),
+                    movement.providerReference(),
+                    refund == null ? null : refund.bankReference(),
+                    refund == null ? null : refund.failureCode(),
+                    found == null ? null : found.extras().reason());
+        }
     }
 
     private static @Nullable Object[] csvCells(RefundWithExtras found, ZoneId zone) {
@@ -335,6 +373,10 @@ public class FindController {
         };
     }
 
+    private static boolean isByRefundDate(ListFilters query) {
+        return Boolean.TRUE.equals(query.parse("when", Map.of("asked", false, "given_back", true)::get, "filter.when"));
+    }
+
     private static RefundFilter toRefundFilter(@Nullable String text, ListFilters query, DayRange days) {
         Set<RefundState> states = query.parse(
                 "state",
@@ -346,27 +388,16 @@ public class FindController {
                 "currency",
                 code -> Money.isCurrency(code.toUpperCase(Locale.ROOT)) ? code.toUpperCase(Locale.ROOT) : null,
                 "filter.currency");
-        Boolean givenBack = query.parse("when", Map.of("asked", false, "given_back", true)::get, "filter.when");
+
         return new RefundFilter(
                 text,
                 states == null ? Set.of() : states,
                 query.get("provider"),
                 query.get("caller"),
                 currency,
-                Boolean.TRUE.equals(givenBack),
                 days.start(),
                 days.end(),
                 new Ids(null, null, null, query.parse("batch", Long::valueOf, "filter.batch")));
-    }
-
-    private static @Nullable List<Total> totalsByCurrency(@Nullable List<Sum> sums) {
-        return sums == null
-                ? null
-                : sums.stream()
-                        .map(Sum::currency)
-                        .distinct()
-                        .map(currency -> Total.of(currency, sums))
-                        .toList();
     }
 
     /**
@@ -374,19 +405,20 @@ public class FindController {
      * the day it was made.
      */
     public static Map<String, String> periodLinks(CurrentUser user) {
-        LocalDate today = LocalDate.ofInstant(user.now(), user.zone());
-        LocalDate first = today.withDayOfMonth(1);
-        Map<String, String> shortcuts = new LinkedHashMap<>();
-        shortcuts.put("today", paidRefundsUrl(today, today, user));
-        shortcuts.put("yesterday", paidRefundsUrl(today.minusDays(1), today.minusDays(1), user));
-        shortcuts.put("this_month", paidRefundsUrl(first, first.plusMonths(1).minusDays(1), user));
-        shortcuts.put("last_month", paidRefundsUrl(first.minusMonths(1), first.minusDays(1), user));
-        return shortcuts;
+        return periodLinks(PATH, new ListFilters(Map.of("when", "given_back")), user);
     }
 
-    private static String paidRefundsUrl(LocalDate from, LocalDate to, CurrentUser user) {
-        return new DayRange(from, to, user.zone())
-                .addToFilters(new ListFilters(Map.of("when", "given_back")))
-                .toUrl(PATH);
+    /** The same four periods for another page, which keeps its other {@code filters}. */
+    static Map<String, String> periodLinks(String path, ListFilters filters, CurrentUser user) {
+        LocalDate today = LocalDate.ofInstant(user.now(), user.zone());
+        LocalDate first = today.withDayOfMonth(1);
+        BiFunction<LocalDate, LocalDate, String> link = (from, to) ->
+                new DayRange(from, to, user.zone()).addToFilters(filters).toUrl(path);
+        Map<String, String> shortcuts = new LinkedHashMap<>();
+        shortcuts.put("today", link.apply(today, today));
+        shortcuts.put("yesterday", link.apply(today.minusDays(1), today.minusDays(1)));
+        shortcuts.put("this_month", link.apply(first, first.plusMonths(1).minusDays(1)));
+        shortcuts.put("last_month", link.apply(first.minusMonths(1), first.minusDays(1)));
+        return shortcuts;
     }
 }

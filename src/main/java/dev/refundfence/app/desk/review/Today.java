@@ -17,7 +17,7 @@ import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** What has become of the refunds that were requested today, as figures and as a bar for each hour. Templates call the public methods. */
+/** Today's money movements, and the refunds of today that are not paid, as figures and as a bar for each hour. Templates call the public methods. */
 final class Today {
 
     private static final int WIDTH_PER_HOUR = 10;
@@ -41,9 +41,9 @@ final class Today {
         Instant end = Objects.requireNonNull(day.end());
         // Not always 24, because of daylight saving time.
         this.hours = Duration.between(start, end).toHours();
-        List<Sum> all = refunds.sums(user.scope(), start, end);
-        this.isCapped = count(all, any -> true) >= DailyRefundTotals.MAX_COUNTED;
-        this.sums = all.stream().filter(sum -> SHOWN.contains(sum.outcome())).toList();
+        DailyRefundTotals.Day totals = refunds.read(user.scope(), start, end);
+        this.isCapped = totals.isCapped();
+        this.sums = totals.sums();
     }
 
     /** {@code outcome} selects the message {@code today.*} and the colour. {@code sums} has one amount for each currency. */
@@ -58,7 +58,9 @@ final class Today {
                             .filter(sum -> sum.outcome() == outcome)
                             .toList();
                     return new Figure(
-                            outcome.word(), count(own, any -> true), user.sums(own, Sum::currency, Sum::minor));
+                            outcome.word(),
+                            Math.max(0, count(own, any -> true)),
+                            user.sums(own, Sum::currency, Sum::minor));
                 })
                 .toList();
     }
@@ -97,7 +99,13 @@ final class Today {
         return isCapped;
     }
 
+    /** The search that has the same "Refunded". */
     public String link() {
+        return day.addToFilters(new ListFilters(Map.of("when", "given_back"))).toUrl("/desk/find");
+    }
+
+    /** The search that lists the refunds of the other figures. */
+    public String requestsLink() {
         return day.addToFilters(new ListFilters(Map.of())).toUrl("/desk/find");
     }
 

@@ -128,7 +128,7 @@ class DeskLookupIT {
                         "cannot load this payment from Adyen")
                 .doesNotContain("Update from", "local:");
         assertThat(ann.open("/desk/find?q=lamp-4&caller=antiques").text())
-                .contains("Refunded in EUR €0.00", "Refunded earlier by another system €40.00");
+                .contains("these refunds in EUR €0.00", "Refunded earlier by another system (not included) €40.00");
         assertThat(ann.open("/desk/find?caller=antiques&when=given_back").text())
                 .doesNotContain("old-1", "old-2");
     }

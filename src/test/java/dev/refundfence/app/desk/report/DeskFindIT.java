@@ -107,7 +107,7 @@ class DeskFindIT {
                 .withZoneSameInstant(ZoneId.of("UTC"))
                 .toLocalDateTime();
         owner.transactions.write(sql -> sql.execute(
-                "UPDATE outflows b JOIN refund_jobs j ON j.id = b.job_id SET b.booked_at = ?, j.closed_at = ?"
+                "UPDATE money_movements m JOIN refund_jobs j ON j.id = m.job_id SET m.recorded_at = ?, j.closed_at = ?"
                         + " WHERE j.caller = ? AND j.operation_key = ?",
                 time,
                 time,

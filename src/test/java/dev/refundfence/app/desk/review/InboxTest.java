@@ -152,6 +152,9 @@ class InboxTest {
         store.asOwner(
                 "UPDATE refund_jobs SET created_at = IF(id = %d, '2020-03-01 15:59', '2020-03-01 18:30') WHERE id BETWEEN %d AND %d"
                         .formatted(dayBefore, refunds.getFirst(), dayBefore));
+        store.asOwner(
+                "UPDATE money_movements m JOIN refund_jobs j ON j.id = m.job_id SET m.recorded_at = j.created_at WHERE j.id BETWEEN %d AND %d"
+                        .formatted(refunds.getFirst(), dayBefore));
         var user = new CurrentUser(
                 "bob", List.of(), Scope.ALL, false, ZoneId.of("Asia/Taipei"), Instant.parse("2020-03-02T10:00:00Z"));
 

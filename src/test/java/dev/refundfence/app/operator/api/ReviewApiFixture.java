@@ -101,6 +101,7 @@ final class ReviewApiFixture implements AutoCloseable {
         RefundRequestService.class,
         PaymentReviewController.class,
         EventsController.class,
+        MovementsController.class,
         ProvidersController.class,
         LowBalancesController.class,
         RecoveryController.class,

@@ -30,6 +30,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import tools.jackson.databind.JsonNode;
 
 /** What a statement says. The hand-written tests share the provider {@code cards}, and each reads only its own refunds. */
@@ -214,9 +216,10 @@ class StatementTest {
     @Test
     void reports_a_discrepancy_if_the_money_of_a_failed_refund_never_comes_back() throws SQLException {
         book("ancient", "returned", TEN_EUROS, 90);
-        fixture.sql
+        JdbcClient.create(new DriverManagerDataSource(
+                        fixture.access.url(), fixture.access.migrationUser(), fixture.access.migrationPassword()))
                 .sql(
-                        "UPDATE outflows SET reversed_at = UTC_TIMESTAMP() - INTERVAL 10 DAY WHERE reference = 're_ancient'")
+                        "UPDATE money_movements SET occurred_at = UTC_TIMESTAMP() - INTERVAL 10 DAY WHERE payment_id = 'ancient' AND amount_minor < 0")
                 .update();
 
         assertThat(differences(upload(charge(11) + charge(9)), "ancient")).containsExactly("missing open");
