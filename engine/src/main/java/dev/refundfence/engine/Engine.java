@@ -62,14 +62,17 @@ import dev.refundfence.engine.report.PersonalDataEraser;
 import dev.refundfence.engine.report.QueuePositions;
 import dev.refundfence.engine.report.RefundQueries;
 import dev.refundfence.engine.report.RefundSearch;
+import dev.refundfence.engine.report.Rejections;
 import dev.refundfence.engine.report.Stalls;
 import dev.refundfence.engine.report.WorkList;
 import dev.refundfence.engine.review.OperatorPermissions;
 import dev.refundfence.engine.review.Resolutions;
+import dev.refundfence.engine.review.ReviewStates;
 import dev.refundfence.engine.review.Reviews;
 import dev.refundfence.engine.settlement.OpenDifferences;
 import dev.refundfence.engine.settlement.SettlementFiles;
 import dev.refundfence.engine.settlement.Statements;
+import dev.refundfence.engine.situation.Situations;
 import dev.refundfence.engine.types.Policy;
 import dev.refundfence.engine.worker.Claims;
 import dev.refundfence.engine.worker.FencedCalls;
@@ -139,6 +142,7 @@ public final class Engine {
     public final Cancellations cancellations;
 
     public final Resolutions resolutions;
+    public final Situations situations;
     public final Reviews reviews;
 
     public final Withdrawals withdrawals;
@@ -160,6 +164,7 @@ public final class Engine {
     public final QueuePositions queuePositions;
     public final OutcomeFeed outcomeFeed;
     public final WorkList workList;
+    public final Rejections rejections;
     public final BacklogCounts backlogCounts;
     public final DailyRefundTotals dailyRefundTotals;
     public final AuditLog auditLog;
@@ -240,6 +245,7 @@ public final class Engine {
 
         var operatorPermissions = new OperatorPermissions(settings.operatorRoles, aloneLimits);
         resolutions = new Resolutions(transactions, providers, paymentReader, operatorPermissions, dailyLimits);
+        situations = new Situations(transactions, new ReviewStates(providers, operatorPermissions));
         reviews = new Reviews(transactions);
 
         var batchProviders = new BatchProviders(
@@ -272,6 +278,7 @@ public final class Engine {
         queuePositions = new QueuePositions(transactions, providers);
         outcomeFeed = new OutcomeFeed(transactions);
         workList = new WorkList(transactions);
+        rejections = new Rejections(transactions);
         backlogCounts = new BacklogCounts(transactions);
         dailyRefundTotals = new DailyRefundTotals(transactions);
         auditLog = new AuditLog(transactions);

@@ -112,7 +112,7 @@ class ScaleTest {
         pages.put("work list's totals", () -> work.totals(Scope.ALL));
         pages.put("alerts", counts::alerts);
         pages.put("providers' calls", counts::callsByHour);
-        pages.put("a refund's entry in the work list", () -> work.find(Scope.ALL, key));
+        pages.put("a refund's situation", () -> engine.situations.find(Scope.ALL, key));
         pages.put("a refund", () -> engine.refundQueries.details(key));
         pages.put("a payment", () -> engine.paymentQueries.details("shop", "unknown-a-7"));
         pages.put(

@@ -34,6 +34,7 @@ import dev.refundfence.engine.review.rules.Proposal;
 import dev.refundfence.engine.review.rules.ResolutionResult;
 import dev.refundfence.engine.review.rules.ReviewState;
 import dev.refundfence.engine.review.rules.Subject;
+import dev.refundfence.engine.situation.rules.Situation;
 import dev.refundfence.engine.types.BeginCallResult;
 import dev.refundfence.engine.types.Policy;
 import dev.refundfence.engine.types.Resolution;
@@ -467,6 +468,10 @@ public final class StoreFixture implements AutoCloseable {
     }
 
     /** What an operator would see of this refund now. */
+    public Situation situation(long jobId) {
+        return engine.situations.find(Scope.ALL, rows.key(jobId));
+    }
+
     public ReviewState reviewState(long jobId) {
         return resolutions.reviewState(Scope.ALL, new Subject.OfRefund(rows.key(jobId)));
     }

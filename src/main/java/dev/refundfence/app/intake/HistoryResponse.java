@@ -1,5 +1,6 @@
 package dev.refundfence.app.intake;
 
+import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.engine.report.RefundDetails;
 import java.time.Instant;
 import java.util.List;
@@ -78,25 +79,30 @@ record HistoryResponse(List<Transition> transitions, List<Attempt> attempts, Lis
     }
 
     private static Transition transition(RefundDetails.Transition change) {
-        return new Transition(change.fromState(), change.toState(), change.attempt(), change.cause(), change.at());
+        return new Transition(
+                LowerCaseEnum.wordOrNull(change.fromState()),
+                change.toState().word(),
+                change.attempt(),
+                change.cause().word(),
+                change.at());
     }
 
     private static Attempt attempt(RefundDetails.Claim claim) {
         return new Attempt(
                 claim.attempt(),
-                claim.kind(),
+                claim.kind().word(),
                 claim.claimedAt(),
                 claim.calledAt(),
-                claim.outcome(),
+                LowerCaseEnum.wordOrNull(claim.outcome()),
                 claim.endedAt(),
-                claim.endedAs());
+                LowerCaseEnum.wordOrNull(claim.endedAs()));
     }
 
     private static Observation observation(RefundDetails.Observation row) {
         return new Observation(
-                row.kind(),
+                row.kind().word(),
                 row.attempt(),
-                row.outcome(),
+                row.outcome().word(),
                 row.providerRefundId(),
                 row.statusWord(),
                 row.amountMinor(),

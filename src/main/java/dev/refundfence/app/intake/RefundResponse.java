@@ -1,11 +1,11 @@
 package dev.refundfence.app.intake;
 
+import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.report.QueuePositions;
 import dev.refundfence.engine.report.RefundDetails;
 import dev.refundfence.engine.report.RefundQueries;
 import dev.refundfence.refund.IntakeResult;
-import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
 import dev.refundfence.refund.ValidPaymentRequest;
 import dev.refundfence.refund.ValidRefundRequest;
@@ -107,7 +107,7 @@ record RefundResponse(
     static RefundResponse of(
             RefundQueries.RefundWithExtras stored, boolean replayed, QueuePositions.@Nullable QueuePosition place) {
         RefundDetails.Refund refund = stored.refund();
-        boolean closed = RefundState.of(refund.state()).isClosed();
+        boolean closed = refund.state().isClosed();
         return new RefundResponse(
                 refund.operationKey(),
                 refund.caller(),
@@ -124,11 +124,11 @@ record RefundResponse(
                 refund.withoutReversal() ? true : null,
                 stored.extras().bulk(),
                 refund.batchId(),
-                refund.state(),
-                closed ? null : refund.nextAction(),
+                refund.state().word(),
+                closed ? null : refund.nextAction().word(),
                 refund.attempt(),
                 refund.pendingReason(),
-                refund.reviewReason(),
+                LowerCaseEnum.wordOrNull(refund.reviewReason()),
                 refund.failureCode(),
                 refund.refundableMinor(),
                 refund.providerKey(),

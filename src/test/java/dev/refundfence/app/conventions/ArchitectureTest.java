@@ -57,6 +57,7 @@ class ArchitectureTest {
             "intake",
             "review",
             "batch",
+            "situation",
             "settlement",
             "recovery",
             "report",

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.app.batch.MappingError;
 import dev.refundfence.app.desk.page.Language;
 import dev.refundfence.app.desk.page.Messages;
-import dev.refundfence.app.desk.refund.MoneyStatus;
+import dev.refundfence.app.desk.review.InboxStep;
 import dev.refundfence.engine.batch.Batches;
 import dev.refundfence.engine.batch.FoundLine;
 import dev.refundfence.engine.batch.LineResult;
@@ -15,6 +15,10 @@ import dev.refundfence.engine.db.OperatorActions;
 import dev.refundfence.engine.dispatch.StallCause;
 import dev.refundfence.engine.review.rules.ResolutionResult;
 import dev.refundfence.engine.settlement.DifferenceKind;
+import dev.refundfence.engine.situation.rules.InboxCause;
+import dev.refundfence.engine.situation.rules.MoneyStatus;
+import dev.refundfence.engine.situation.rules.NextStep;
+import dev.refundfence.engine.situation.rules.Situation;
 import dev.refundfence.engine.types.BatchPauseReason;
 import dev.refundfence.engine.types.BatchState;
 import dev.refundfence.engine.types.CaseReason;
@@ -98,6 +102,11 @@ class BundlesTest {
     @Test
     void every_displayed_enum_value_has_translations() {
         assertHasMessages(MoneyStatus.values(), "status.", "where.", "when.");
+        assertHasMessages(
+                allBut(NextStep.DECIDE, NextStep.RESOLVE_CASE, NextStep.ADD_FUNDS, NextStep.ASK_SELLER), "next.");
+        assertHasMessages(InboxCause.FollowUp.values(), "cause.", "about.", "advice.");
+        assertHasMessages(Situation.Warning.values(), "paid_otherwise.");
+        assertHasMessages(InboxStep.values(), "step.");
         assertHasMessages(ReviewReason.values(), "cause.", "about.", "advice.");
         assertHasMessages(CaseReason.values(), "cause.", "about.", "advice.");
         assertHasMessages(HoldReason.values(), "cause.held_", "about.held_", "advice.held_");

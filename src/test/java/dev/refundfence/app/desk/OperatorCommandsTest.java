@@ -160,8 +160,9 @@ class OperatorCommandsTest {
         call("ann", "/refunds", refund);
         assertThat(desk.as("bob").open("/desk?cause=held_approval").text()).contains("€15.00", "Ledger · default");
         return store.engine
-                .workList
+                .refundQueries
                 .find(Scope.ALL, RefundViewModels.parseKey("shop", payment))
+                .refund()
                 .id();
     }
 

@@ -360,7 +360,7 @@ final class Desk {
     boolean answerRequest(Request request, boolean approve) {
         product.tick();
         RefundDetails details = engine.refundQueries.details(Product.key(request));
-        if (details == null || !HoldReason.APPROVAL.word().equals(details.hold())) {
+        if (details == null || details.hold() != HoldReason.APPROVAL) {
             return false;
         }
         ReviewState waiting = resolutions.reviewState(Scope.ALL, new Subject.OfRefund(Product.key(request)));

@@ -85,7 +85,7 @@ public final class Withdrawals {
         // A line lists the key, so it is not mistyped, and gets a tombstone whoever cancels it.
         Canceller withdrawer = switch (canceller) {
             case Canceller.Shop _, Canceller.LineWithdrawer _ -> canceller;
-            case Canceller.Operator(String name) -> new Canceller.LineWithdrawer(name, null, null);
+            case Canceller.Operator by -> new Canceller.LineWithdrawer(by.name(), null, by.reason());
             case Canceller.Workflow _ -> new Canceller.LineWithdrawer(Canceller.TEMPORAL_USER, null, null);
         };
         RefundKey current = key;

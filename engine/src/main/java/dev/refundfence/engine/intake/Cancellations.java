@@ -26,6 +26,7 @@ import dev.refundfence.sql.TransactionResult;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Cancels refunds that cannot have been paid. Each method throws {@link RecoveryModeException} in recovery mode. */
@@ -46,9 +47,13 @@ public final class Cancellations {
         return switch (canceller) {
             case Canceller.Shop() ->
                 cancelOrLeaveTombstone(key, "caller " + key.caller().value(), tx -> {});
-            case Canceller.Operator(String name) -> cancelAndAudit(key, name, refund -> {});
+            case Canceller.Operator by ->
+                cancelAndAudit(key, by.name(), by.reason(), refund -> cancelByOperator(refund, by));
             case Canceller.Workflow() ->
-                cancelAndAudit(key, Canceller.TEMPORAL_USER, LockedRefund::markLockedByItsWorkflow);
+                cancelAndAudit(key, Canceller.TEMPORAL_USER, null, refund -> {
+                    refund.markLockedByItsWorkflow();
+                    return cancel(refund, Canceller.TEMPORAL_USER, null);
+                });
             case Canceller.LineWithdrawer by ->
                 cancelOrLeaveTombstone(key, by.operator(), tx -> auditWithdrawal(tx, key, by));
         };
@@ -100,7 +105,11 @@ public final class Cancellations {
         });
     }
 
-    private CancellationResult cancelAndAudit(RefundKey key, String operator, Consumer<LockedRefund> prepare) {
+    private CancellationResult cancelAndAudit(
+            RefundKey key,
+            String operator,
+            @Nullable String reason,
+            Function<LockedRefund, TransactionResult<CancellationResult>> cancel) {
         return transactions.run(tx -> {
             RecoveryMode.requireOff(tx);
             LockedRefund refund = LockedRefund.lock(tx, key);
@@ -110,11 +119,20 @@ public final class Cancellations {
             if (!refund.state().isClosed()) {
                 OperatorActions.record(
                         tx,
-                        new Action(operator, Kind.CANCEL_REFUND, refund.row().actionTarget(), null, null));
+                        new Action(operator, Kind.CANCEL_REFUND, refund.row().actionTarget(), null, reason));
             }
-            prepare.accept(refund);
-            return cancel(refund, operator, null);
+            return cancel.apply(refund);
         });
+    }
+
+    private static TransactionResult<CancellationResult> cancelByOperator(LockedRefund refund, Canceller.Operator by) {
+        boolean leavesInbox =
+                CancelRule.canCancel(refund) && !(by.keepsItem() && refund.row().replacesItem());
+        TransactionResult<CancellationResult> result = cancel(refund, by.name(), null);
+        if (leavesInbox) {
+            UnclaimedRefund.markHandled(refund.tx, refund.row().id());
+        }
+        return result;
     }
 
     /**

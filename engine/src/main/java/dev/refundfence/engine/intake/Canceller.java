@@ -17,8 +17,21 @@ public sealed interface Canceller {
     /** The caller. An unknown key gets a tombstone ({@link OperationKeys}), so that a late request is never paid. */
     record Shop() implements Canceller {}
 
-    /** An operator, with an entry in the audit log. An unknown key is probably mistyped, and gets no tombstone. */
-    record Operator(String name) implements Canceller {}
+    /**
+     * An operator, with an entry in the audit log. An unknown key is probably mistyped, and gets no tombstone. The refund does not enter the
+     * inbox, because the operator has just dealt with it.
+     *
+     * @param reason for the audit log; null if none was given
+     * @param keepsItem whether a refund that has taken the place of an inbox item enters the inbox after all, because that customer is
+     *     still owed the money
+     */
+    record Operator(String name, @Nullable String reason, boolean keepsItem) implements Canceller {
+
+        /** Nobody has said that the customer of an inbox item is owed nothing. */
+        public Operator(String name) {
+            this(name, null, true);
+        }
+    }
 
     /** A user of Temporal who has cancelled the refund's workflow. Treated like an operator named {@link #TEMPORAL_USER}. */
     record Workflow() implements Canceller {}

@@ -1,10 +1,7 @@
 package dev.refundfence.engine.refund;
 
-import static dev.refundfence.engine.schema.Tables.REVIEW_RESOLUTIONS;
-
 import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.books.rules.Outflow;
-import dev.refundfence.engine.types.ProposalStatus;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.refund.RefundState;
 import java.util.List;
@@ -60,13 +57,7 @@ public final class CancelRule {
      * @param code stored as the refund's failure code, so that a requester can recognize its own cancels; may be null
      */
     public static void cancel(LockedRefund refund, String actor, @Nullable String code) {
-        refund.tx
-                .update(REVIEW_RESOLUTIONS)
-                .set(REVIEW_RESOLUTIONS.STATUS, ProposalStatus.OUTDATED)
-                .where(
-                        REVIEW_RESOLUTIONS.JOB_ID.eq(refund.row.getId()),
-                        REVIEW_RESOLUTIONS.STATUS.eq(ProposalStatus.WAITING))
-                .execute();
+        refund.outdateWaitingProposals();
 
         String why = refund.row.getFirstSentAt() == null
                 ? "the refund was never sent"

@@ -223,6 +223,14 @@ public final class LockedRefund {
                 REVIEW_RESOLUTIONS.STATUS.eq(ProposalStatus.WAITING));
     }
 
+    /** Takes the decisions that await approval off the approvers' list, because the refund is being closed in another way. */
+    public void outdateWaitingProposals() {
+        tx.update(REVIEW_RESOLUTIONS)
+                .set(REVIEW_RESOLUTIONS.STATUS, ProposalStatus.OUTDATED)
+                .where(REVIEW_RESOLUTIONS.JOB_ID.eq(row.getId()), REVIEW_RESOLUTIONS.STATUS.eq(ProposalStatus.WAITING))
+                .execute();
+    }
+
     /**
      * Prepares the row for the state {@code paid_another_way}. All current external money is marked as seen. A case therefore opens if
      * some of that money is returned, or if much more leaves the payment.

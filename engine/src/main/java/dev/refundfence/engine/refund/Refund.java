@@ -125,6 +125,16 @@ public final class Refund implements OwnRefund {
         return row.getSentRequest();
     }
 
+    public boolean hasProviderFields() {
+        return !SentFields.providerFields(operationKey(), row.getProviderFields())
+                .isEmpty();
+    }
+
+    /** Whether the refund has taken the place of an inbox item, and so enters the inbox itself if it is cancelled. */
+    public boolean replacesItem() {
+        return row.getMadeFromKey() != null && !requester().listsOwnFailures();
+    }
+
     public boolean isApprovalRequired() {
         return row.getApprovalRequired();
     }

@@ -58,6 +58,7 @@ public final class RefundHistory {
      */
     record Pauses(
             @Nullable String providerPauseReason,
+            boolean isRecoveryModeOn,
             @Nullable Instant changedAt,
             @Nullable Instant lastDataLossAt) {}
 
@@ -140,6 +141,10 @@ public final class RefundHistory {
     /** Why the refund's next send is paused; null if it is not. */
     public @Nullable String pauseReason() {
         return pauses.providerPauseReason();
+    }
+
+    public boolean isInRecoveryMode() {
+        return pauses.isRecoveryModeOn();
     }
 
     /** Returns the observation with this ID, which must be about this refund. */

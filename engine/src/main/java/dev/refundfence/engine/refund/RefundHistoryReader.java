@@ -120,7 +120,10 @@ final class RefundHistoryReader {
         }
 
         return new RefundHistory.Pauses(
-                pauseReason(controls), changedAt, controls.get(RECOVERY_STATE.LAST_DATA_LOSS_AT));
+                pauseReason(controls),
+                controls.get(IS_RECOVERY_MODE_ON),
+                changedAt,
+                controls.get(RECOVERY_STATE.LAST_DATA_LOSS_AT));
     }
 
     private static @Nullable String pauseReason(Record controls) {

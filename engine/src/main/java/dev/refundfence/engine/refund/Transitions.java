@@ -151,7 +151,7 @@ public final class Transitions {
             // An approver who rejects a refund needs no reminder, unless that refund has taken the place of an item.
             case CANCELLED -> {
                 boolean isRejected = ProposalStatus.REJECTED.word().equals(row.getFailureCode());
-                boolean replacesItem = row.getMadeFromKey() != null && !requester.listsOwnFailures();
+                boolean replacesItem = new Refund(row).replacesItem();
                 yield wasOpen && (replacesItem || (requester instanceof Requester.Operator && !isRejected))
                         ? WaitsFor.Simple.UNPAID
                         : null;

@@ -48,7 +48,7 @@ public record QueuePositions(Transactions transactions, ProviderDirectory provid
 
     /** The refund's place in its queue; null unless it is due and waits to be sent. */
     public @Nullable QueuePosition find(RefundDetails.Refund refund) {
-        if (RefundState.of(refund.state()) != RefundState.READY) {
+        if (refund.state() != RefundState.READY) {
             return null;
         }
         return transactions.read(tx -> {

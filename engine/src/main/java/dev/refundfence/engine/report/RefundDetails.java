@@ -1,13 +1,24 @@
 package dev.refundfence.engine.report;
 
 import dev.refundfence.core.Caller;
+import dev.refundfence.core.Money;
+import dev.refundfence.core.NextAction;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.review.Reviews;
 import dev.refundfence.engine.types.HoldReason;
+import dev.refundfence.engine.types.MoneyEffect;
+import dev.refundfence.engine.types.OutcomeKind;
+import dev.refundfence.engine.types.ProposalStatus;
+import dev.refundfence.engine.types.ReportSource;
+import dev.refundfence.engine.types.Resolution;
+import dev.refundfence.engine.types.TransitionCause;
+import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
+import dev.refundfence.refund.RefundState;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,8 +28,8 @@ import org.jspecify.annotations.Nullable;
  * @param evidence the provider's responses, webhooks and other reports, in the order of storing
  * @param transitions every change of its state, oldest first
  * @param resolutions what operators proposed or applied, oldest first
- * @param hold why it waits without a time limit, such as for an approval, as a {@link HoldReason#word}; null if it does not
- * @param stopReason why its calls do not reach the provider, as a {@link StopReason#word}; null if nothing stops them
+ * @param hold why it waits without a time limit, such as for an approval; null if it does not
+ * @param stopReason why its calls do not reach the provider; null if nothing stops them
  * @param requestedBy the operator who asked for it; null if its caller did
  */
 public record RefundDetails(
@@ -27,8 +38,8 @@ public record RefundDetails(
         List<Observation> evidence,
         List<Transition> transitions,
         List<ResolutionRow> resolutions,
-        @Nullable String hold,
-        @Nullable String stopReason,
+        @Nullable HoldReason hold,
+        @Nullable StopReason stopReason,
         @Nullable String requestedBy) {
 
     /**
@@ -38,6 +49,7 @@ public record RefundDetails(
      * {@code refundableMinor} is what was left of the payment when the request was rejected as too large; otherwise null.
      */
     public record Refund(
+            long id,
             String operationKey,
             String caller,
             String paymentId,
@@ -46,11 +58,11 @@ public record RefundDetails(
             @Nullable Long movedMinor,
             @Nullable String movedCurrency,
             String currency,
-            String state,
-            String nextAction,
+            RefundState state,
+            NextAction nextAction,
             long attempt,
             @Nullable String pendingReason,
-            @Nullable String reviewReason,
+            @Nullable ReviewReason reviewReason,
             @Nullable String failureCode,
             @Nullable Long refundableMinor,
             String providerKey,
@@ -67,17 +79,24 @@ public record RefundDetails(
         public RefundKey key() {
             return new RefundKey(new Caller(caller), new OperationKey(operationKey));
         }
+
+        /** The amount that is recorded as paid, or else the requested amount. */
+        public Money paidOrRequested() {
+            return new Money(
+                    Objects.requireNonNullElse(movedMinor, amountMinor),
+                    Objects.requireNonNullElse(movedCurrency, currency));
+        }
     }
 
     /** A worker's exclusive right to make one call for the refund, and how that ended: a row of {@code refund_attempts}. */
     public record Claim(
             long attempt,
-            String kind,
+            NextAction kind,
             Instant claimedAt,
             @Nullable Instant calledAt,
-            @Nullable String outcome,
+            @Nullable OutcomeKind outcome,
             @Nullable Instant endedAt,
-            @Nullable String endedAs,
+            @Nullable TransitionCause endedAs,
             String worker) {}
 
     /**
@@ -87,9 +106,9 @@ public record RefundDetails(
      */
     public record Observation(
             long id,
-            String kind,
+            ReportSource kind,
             @Nullable Long attempt,
-            String outcome,
+            OutcomeKind outcome,
             @Nullable String detail,
             @Nullable String reason,
             @Nullable String providerRefundId,
@@ -103,19 +122,19 @@ public record RefundDetails(
 
     /** A row of {@code refund_transitions}. {@code reviewReason}: null unless the refund went to manual review. */
     public record Transition(
-            @Nullable String fromState,
-            String toState,
+            @Nullable RefundState fromState,
+            RefundState toState,
             long attempt,
-            String cause,
+            TransitionCause cause,
             String actor,
             @Nullable String reason,
-            @Nullable String reviewReason,
+            @Nullable ReviewReason reviewReason,
             Instant at) {}
 
     /**
      * An operator's proposal or decision: a row of {@code review_resolutions}.
      *
-     * @param status waiting, requested (a refund that needs an approval before its send), applied, rejected or outdated
+     * @param rejection why {@code rejectedBy} has rejected it; null if nobody has, or if the text is erased
      * @param effect what it does to the money, such as {@code book 15.00 EUR}
      * @param effectKind the verb of {@code effect}; null, like {@code effectMinor} and {@code effectCurrency}, for an operator's refund
      *     request
@@ -123,10 +142,10 @@ public record RefundDetails(
     public record ResolutionRow(
             long id,
             @Nullable Long attempt,
-            String resolution,
-            String status,
+            Resolution resolution,
+            ProposalStatus status,
             String effect,
-            @Nullable String effectKind,
+            @Nullable MoneyEffect effectKind,
             @Nullable Long effectMinor,
             @Nullable String effectCurrency,
             String evidence,
@@ -140,5 +159,8 @@ public record RefundDetails(
             Instant proposedAt,
             @Nullable String approvedBy,
             @Nullable Instant approvedAt,
-            @Nullable Instant appliedAt) {}
+            @Nullable Instant appliedAt,
+            @Nullable String rejectedBy,
+            @Nullable Instant rejectedAt,
+            @Nullable String rejection) {}
 }

@@ -9,7 +9,6 @@ import static dev.refundfence.engine.schema.Tables.REVIEW_RESOLUTIONS;
 import static dev.refundfence.engine.schema.Tables.UNREAD_EVIDENCE;
 
 import dev.refundfence.core.Caller;
-import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.books.BooksReader;
@@ -36,7 +35,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jooq.Condition;
@@ -216,8 +214,8 @@ public record RefundQueries(Transactions transactions) {
                 evidence,
                 transitions,
                 resolutions,
-                Optional.ofNullable(row.holdReason()).map(HoldReason::word).orElse(null),
-                LowerCaseEnum.wordOrNull(row.stopReason()),
+                row.holdReason(),
+                row.stopReason(),
                 row.requestedBy());
     }
 
@@ -253,7 +251,8 @@ public record RefundQueries(Transactions transactions) {
     static List<RefundDetails.ResolutionRow> resolutions(Tx tx, Condition which) {
         return tx.select(REVIEW_RESOLUTIONS.fields())
                 .select(REVIEW_RESOLUTIONS.OUTFLOW_ID.as("outflow"))
-                .from(REVIEW_RESOLUTIONS)
+                .select(Rejections.COLUMNS)
+                .from(Rejections.RESOLUTIONS_WITH_REJECTION)
                 .where(which)
                 // Read the newest first, so that the limit cannot drop the proposal that awaits approval.
                 .orderBy(REVIEW_RESOLUTIONS.ID.desc())

@@ -4,7 +4,6 @@ import static dev.refundfence.engine.db.Filters.equalIfGiven;
 import static dev.refundfence.engine.schema.Tables.PAYMENTS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
-import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.db.OperatorActions;
 import dev.refundfence.engine.db.OperatorActions.Action;
 import dev.refundfence.engine.db.OperatorActions.Kind;
@@ -26,7 +25,6 @@ import dev.refundfence.refund.RefundState;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jooq.Field;
@@ -125,15 +123,6 @@ public record WorkList(Transactions transactions) {
                 .orderBy(SINCE, ID)
                 .limit(limit)
                 .fetchInto(OpenReview.class));
-    }
-
-    /** Null if the refund does not wait for an operator. */
-    public @Nullable OpenReview find(Scope scope, RefundKey key) {
-        return transactions
-                .read(tx -> Optional.ofNullable(Jobs.find(tx, key))
-                        .map(refund -> Reviews.openReviewsOf(scope, refund, LISTED_WAIT_REASONS))
-                        .flatMap(entries -> tx.selectFrom(entries).limit(1).fetchOptionalInto(OpenReview.class)))
-                .orElse(null);
     }
 
     /** The IDs of those of these entries that are failed or returned refunds, and {@linkplain UnpaidItems#isPossiblySettled possibly settled}. */

@@ -108,14 +108,14 @@ final class DecisionFactsReader {
                             rows.refundRow().provider(), rows.refundRow().providerAccount(), id));
             displayed.add(new Displayed(
                     subject,
-                    rows.payment(),
+                    rows,
                     Objects.requireNonNull(facts.get(subject)),
                     new LoadedDetails(details, toProviderRefund(refund), null, null)));
         });
         return displayed;
     }
 
-    record Displayed(Subject subject, PaymentsRecord payment, DecisionFacts facts, LoadedDetails suggested) {}
+    record Displayed(Subject subject, SubjectRows rows, DecisionFacts facts, LoadedDetails suggested) {}
 
     /** By provider, account and the provider's id. */
     private static Map<List<String>, OutflowsRecord> readProviderRefunds(Tx tx, Collection<Details> details) {

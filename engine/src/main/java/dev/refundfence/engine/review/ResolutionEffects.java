@@ -24,6 +24,7 @@ import dev.refundfence.engine.refund.Refund;
 import dev.refundfence.engine.refund.RefundHistory;
 import dev.refundfence.engine.refund.UnclaimedRefund;
 import dev.refundfence.engine.review.rules.DecisionFacts;
+import dev.refundfence.engine.review.rules.LoadedDetails;
 import dev.refundfence.engine.review.rules.ResolutionResult;
 import dev.refundfence.engine.review.rules.ResolutionResult.Applied;
 import dev.refundfence.engine.review.rules.ResolutionRules;
@@ -63,10 +64,12 @@ record ResolutionEffects(
     ResolutionResult apply(@Nullable String approver) {
         proposed.markApplied(approver, DatabaseClock.read(tx()));
         ReviewResolutionsRecord row = proposed.row();
+        String actor = row.getProposedBy() + (approver == null ? "" : ", approved by " + approver);
         switch (proposed.resolution()) {
             case CONFIRM_OUTFLOW -> {
                 LockedOutflow outflow = LockedOutflow.lock(tx(), row.getOutflowId());
                 saveOutflowInDecidedState(outflow, OutflowState.CONFIRMED);
+                closeRefundPaidByTransfer(outflow.outflow(), actor);
                 ReconcileTriggers.onOutflowConfirmedByOperators(tx(), outflow.outflow());
             }
             case DISMISS_OUTFLOW ->
@@ -75,10 +78,7 @@ record ResolutionEffects(
             case ACCEPT_DIFFERENCE -> acceptCase(row.getCaseId());
             case CLOSE_DISPUTE -> closeDispute(row.getDisputeId(), row.getMovedMinor());
             case MOVE_PAYMENT -> movePayment(Objects.requireNonNullElse(approver, row.getProposedBy()));
-            default ->
-                applyToRefund(
-                        Objects.requireNonNull(locked),
-                        row.getProposedBy() + (approver == null ? "" : ", approved by " + approver));
+            default -> applyToRefund(Objects.requireNonNull(locked), actor);
         }
         return new Applied(row.getId(), false);
     }
@@ -100,6 +100,26 @@ record ResolutionEffects(
                         moved,
                         row.getCaller() + " → " + row.getToCaller(),
                         null));
+    }
+
+    /**
+     * Closes the refund for which a confirmed manual payout was recorded, if {@code paid_another_way} would be accepted for it now. Otherwise
+     * the refund would stay listed as unpaid, although its customer has the money.
+     */
+    private void closeRefundPaidByTransfer(Outflow confirmed, String actor) {
+        Long refundId = confirmed.paysRefundId();
+        if (confirmed.kind() != OutflowKind.TRANSFER || refundId == null) {
+            return;
+        }
+        LockedRefund refund = LockedRefund.lock(tx(), refundId);
+        DecisionFacts facts =
+                new DecisionFactsReader(new SubjectRows(tx(), payment().row(), refund.history())).readLocked();
+        if (new ResolutionRules(facts, rules.contract()).rejection(Resolution.PAID_ANOTHER_WAY, LoadedDetails.NONE)
+                == null) {
+            refund.outdateWaitingProposals();
+            new UnclaimedRefund(refund, actor, "resolution " + proposed.row().getId())
+                    .closeAfterManualPayout(facts.unseenByManualPayoutMinor());
+        }
     }
 
     private void acceptCase(long caseId) {

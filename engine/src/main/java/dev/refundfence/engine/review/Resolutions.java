@@ -17,7 +17,6 @@ import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.db.Tx;
 import dev.refundfence.engine.intake.DailyLimits;
-import dev.refundfence.engine.intake.rules.SingleOperatorAllowance;
 import dev.refundfence.engine.refund.Holds;
 import dev.refundfence.engine.refund.LockedRefund;
 import dev.refundfence.engine.review.rules.ConfirmSucceededRules;
@@ -43,7 +42,6 @@ import dev.refundfence.engine.types.ProviderDirectory;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.engine.worker.PaymentReader;
 import dev.refundfence.provider.PaymentQuery;
-import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.DuplicateKeyException;
 import dev.refundfence.sql.TransactionResult;
@@ -53,7 +51,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiFunction;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -74,7 +71,7 @@ public final class Resolutions {
             "the refund or its payment has changed since you loaded it, or another decision was made; reload and try again");
 
     private final Transactions transactions;
-    private final ProviderDirectory providers;
+    private final ReviewStates states;
     private final PaymentReader paymentReader;
     private final OperatorPermissions permissions;
     private final DailyLimits limits;
@@ -91,7 +88,7 @@ public final class Resolutions {
         this.limits = limits;
         this.paymentReader = paymentReader;
         this.transactions = transactions;
-        this.providers = providers;
+        this.states = new ReviewStates(providers, permissions);
         this.permissions = permissions;
     }
 
@@ -120,38 +117,8 @@ public final class Resolutions {
      * the number of subjects. Leaves out those that do not exist.
      */
     public Map<Subject, ReviewState> reviewStates(Scope scope, Collection<? extends Subject> subjects) {
-        Map<Caller, List<Subject>> byCaller = subjects.stream()
-                .filter(subject -> scope.includes(subject.caller().value()))
-                .collect(Collectors.groupingBy(Subject::caller));
-        return transactions.read(tx -> {
-            List<DecisionFactsReader.Displayed> found = byCaller.entrySet().stream()
-                    .flatMap(own ->
-                            DecisionFactsReader.readWithoutLock(
-                                    tx, own.getKey(), own.getValue(), this::suggestedDetails)
-                                    .stream())
-                    .toList();
-            Function<PaymentsRecord, SingleOperatorAllowance> allowances = permissions
-                    .alone()
-                    .allowances(
-                            tx,
-                            found.stream()
-                                    .map(DecisionFactsReader.Displayed::payment)
-                                    .toList());
-            return found.stream()
-                    .collect(Collectors.toMap(
-                            DecisionFactsReader.Displayed::subject,
-                            shown -> toReviewState(shown, allowances.apply(shown.payment()))));
-        });
-    }
-
-    private Proposal.Details suggestedDetails(DecisionFacts facts) {
-        ResolutionRules rules = rulesIfProviderKnown(facts);
-        return rules == null ? Proposal.Details.NONE : rules.suggestedDetails();
-    }
-
-    private ReviewState toReviewState(DecisionFactsReader.Displayed shown, SingleOperatorAllowance allowance) {
-        ResolutionRules rules = rulesIfProviderKnown(shown.facts());
-        return shown.facts().reviewState(rules == null ? List.of() : rules.choices(shown.suggested(), allowance));
+        return transactions.read(tx -> states.read(tx, scope, subjects)).stream()
+                .collect(Collectors.toMap(ReviewStates.Shown::subject, ReviewStates.Shown::state));
     }
 
     /**
@@ -239,14 +206,14 @@ public final class Resolutions {
             }
             ReviewResolutionsRecord row = stored.row();
             stored.writeAuditLog(locked.rows(), facts, Kind.RESOLVE_ALONE, row.getProposedBy(), row.getReason());
-            ResolutionRules rules = Objects.requireNonNull(rulesIfProviderKnown(facts));
+            ResolutionRules rules = Objects.requireNonNull(states.rulesIfProviderKnown(facts));
             return TransactionResult.commit(new ResolutionEffects(locked.rows(), rules, null, stored).apply(null));
         });
     }
 
     private boolean tryToCountAlone(LockedSubject locked, Resolution resolution, LoadedDetails details) {
-        long minorAtRisk =
-                Objects.requireNonNull(rulesIfProviderKnown(locked.facts())).minorAtRisk(resolution, details);
+        long minorAtRisk = Objects.requireNonNull(states.rulesIfProviderKnown(locked.facts()))
+                .minorAtRisk(resolution, details);
         return permissions
                 .alone()
                 .tryToCount(locked.rows().lockPayment(), locked.facts().operationKey(), minorAtRisk);
@@ -255,7 +222,7 @@ public final class Resolutions {
     private ResolutionResult storeOrApply(
             LockedSubject locked, Proposal proposal, LoadedDetails details, String hash, DecisionMode mode) {
         DecisionFacts facts = locked.facts();
-        ResolutionRules rules = Objects.requireNonNull(rulesIfProviderKnown(facts));
+        ResolutionRules rules = Objects.requireNonNull(states.rulesIfProviderKnown(facts));
         Resolution resolution = proposal.resolution();
         boolean isLookup = resolution == Resolution.LOOK_UP_AGAIN;
         boolean isAlone = !isLookup
@@ -341,7 +308,10 @@ public final class Resolutions {
         DecisionStep rejected = rejectionOrReadFirst(locked, stored.resolution(), details, mode, true);
         if (rejected == null) {
             new ResolutionEffects(
-                            locked.rows(), Objects.requireNonNull(rulesIfProviderKnown(facts)), locked.refund(), stored)
+                            locked.rows(),
+                            Objects.requireNonNull(states.rulesIfProviderKnown(facts)),
+                            locked.refund(),
+                            stored)
                     .apply(approver);
         }
         return rejected;
@@ -419,7 +389,7 @@ public final class Resolutions {
     private @Nullable DecisionStep rejectionOrReadFirst(
             LockedSubject locked, Resolution resolution, LoadedDetails details, DecisionMode mode, boolean isApproval) {
         DecisionFacts facts = locked.facts();
-        ResolutionRules rules = rulesIfProviderKnown(facts);
+        ResolutionRules rules = states.rulesIfProviderKnown(facts);
         if (rules == null) {
             return new Rejected(
                     Obstacle.PROVIDER_UNKNOWN,
@@ -444,11 +414,6 @@ public final class Resolutions {
         boolean isRefundWithoutPaymentAwaited = reads.passesGate(resolution)
                 && locked.reader().isRefundWithoutPaymentAwaited(rules.contract(), reads.askedAt(read));
         return reads.rejection(resolution, read, isRefundWithoutPaymentAwaited);
-    }
-
-    private @Nullable ResolutionRules rulesIfProviderKnown(DecisionFacts facts) {
-        ProviderContract contract = providers.contract(facts.payment().provider());
-        return contract == null ? null : new ResolutionRules(facts, contract);
     }
 
     /** One try at a decision. {@code read} is null at first; after a {@link ReadFirst}, it is the payment as the provider shows it. */

@@ -16,7 +16,6 @@ import dev.refundfence.engine.db.PageCursor;
 import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.db.Tx;
-import dev.refundfence.engine.refund.Refund;
 import dev.refundfence.engine.refund.WaitingRefunds;
 import dev.refundfence.engine.review.Orphans.Orphan;
 import dev.refundfence.engine.review.rules.Subject;
@@ -68,6 +67,29 @@ public final class Reviews {
                     REVIEW_RESOLUTIONS.JOB_ID.eq(REFUND_JOBS.ID),
                     REVIEW_RESOLUTIONS.STATUS.eq(ProposalStatus.REQUESTED)));
 
+    /** A refund's case is left out while a decision about it waits on the payment's page, because that decision is listed. */
+    private static final Condition IS_CASE_LISTED_BY_ITSELF = CASES.JOB_ID
+            .isNull()
+            .or(Orphans.notExists(
+                    REVIEW_RESOLUTIONS,
+                    matchesPaymentKey(REVIEW_RESOLUTIONS.CALLER, REVIEW_RESOLUTIONS.PAYMENT_ID),
+                    REVIEW_RESOLUTIONS.JOB_ID.isNull(),
+                    REVIEW_RESOLUTIONS.STATUS.eq(ProposalStatus.WAITING),
+                    REVIEW_RESOLUTIONS.OUTFLOW_ID.eq(CASES.OUTFLOW_ID).or(REVIEW_RESOLUTIONS.CASE_ID.eq(CASES.ID))))
+            .or(waitingProposalId().isNotNull());
+
+    /** A refund that ended unpaid is left out while its case or its decision is listed, such as a manual payout that awaits approval. */
+    private static final Condition IS_WAIT_LISTED_BY_ITSELF = REFUND_JOBS
+            .WAITS_FOR
+            .notIn(WaitsFor.followUps())
+            .or(waitingProposalId()
+                    .isNull()
+                    .and(Orphans.notExists(
+                            CASES,
+                            matchesPaymentKey(CASES.CALLER, CASES.PAYMENT_ID),
+                            CASES.JOB_ID.eq(REFUND_JOBS.ID),
+                            CASES.ACCEPTED.isFalse())));
+
     private final Transactions transactions;
 
     public Reviews(Transactions transactions) {
@@ -118,10 +140,14 @@ public final class Reviews {
             return awaitingApproval == null || reason.equals(HELD_APPROVAL) ? reason : PROPOSED;
         }
 
+        /** Null if it is about a payment. */
+        public @Nullable RefundKey refundKey() {
+            return operationKey == null ? null : new RefundKey(new Caller(caller), new OperationKey(operationKey));
+        }
+
         public Subject subject() {
-            return operationKey == null
-                    ? new Subject.OfPayment(new Caller(caller), paymentId)
-                    : new Subject.OfRefund(new RefundKey(new Caller(caller), new OperationKey(operationKey)));
+            RefundKey key = refundKey();
+            return key == null ? new Subject.OfPayment(new Caller(caller), paymentId) : new Subject.OfRefund(key);
         }
     }
 
@@ -158,22 +184,6 @@ public final class Reviews {
                 .limit(WaitingRefunds.MAX_PER_GROUP);
     }
 
-    /** As {@link #oldestOpenReviews}, for one refund. Rows for its proposal or its cases precede the row for the refund's own wait. */
-    public static Table<?> openReviewsOf(Scope scope, Refund refund, Set<WaitsFor> otherWaits) {
-        return openReviewsTable(
-                scope,
-                WaitingRefunds.selectIds(REFUND_JOBS.ID.eq(refund.id())),
-                otherWaits,
-                "uk_cases_once",
-                DSL.and(
-                        CASES.CALLER.eq(refund.caller()),
-                        CASES.PAYMENT_ID.eq(refund.paymentId()),
-                        CASES.JOB_ID.eq(refund.id())),
-                DSL.select(REVIEW_RESOLUTIONS.ID)
-                        .from(REVIEW_RESOLUTIONS)
-                        .where(REVIEW_RESOLUTIONS.JOB_ID.eq(refund.id())));
-    }
-
     /** As {@link #oldestOpenReviews}, for those of these refunds that are in manual review. */
     public static Table<?> manualReviewsAmong(Scope scope, Select<Record1<Long>> refunds) {
         return openReviewsTable(
@@ -197,7 +207,12 @@ public final class Reviews {
         Table<?> chosen = proposalIds.asTable("chosen");
         Select<Record> all = selectOpenReview(
                         DSL.inline(OpenReview.PROPOSED),
-                        DSL.coalesce(REFUND_JOBS.AMOUNT_MINOR, PAYMENTS.CAPTURED_MINOR),
+                        DSL.coalesce(
+                                REFUND_JOBS.AMOUNT_MINOR,
+                                DSL.when(
+                                        REVIEW_RESOLUTIONS.EFFECT_CURRENCY.eq(PAYMENTS.CURRENCY),
+                                        REVIEW_RESOLUTIONS.EFFECT_MINOR),
+                                PAYMENTS.CAPTURED_MINOR),
                         REVIEW_RESOLUTIONS.PROPOSED_AT,
                         REVIEW_RESOLUTIONS.ID)
                 .from(chosen.straightJoin(REVIEW_RESOLUTIONS.forceIndex("PRIMARY"))
@@ -222,6 +237,7 @@ public final class Reviews {
                             .leftJoin(REFUND_JOBS)
                             .on(REFUND_JOBS.ID.eq(CASES.JOB_ID)))
                     .where(CASES.ACCEPTED.isFalse(), CASES.REASON.eq(reason), inReview.not(), whichCases, visible)
+                    .and(IS_CASE_LISTED_BY_ITSELF)
                     .orderBy(CASES.OPENED_AT, CASES.JOB_ID)
                     .limit(WaitingRefunds.MAX_PER_GROUP));
         }
@@ -239,7 +255,7 @@ public final class Reviews {
                         .from(WaitingRefunds.joinRefunds(refunds)
                                 .straightJoin(PAYMENTS)
                                 .on(matchesPaymentKey(REFUND_JOBS.CALLER, REFUND_JOBS.PAYMENT_ID)))
-                        .where(inReview.or(REFUND_JOBS.WAITS_FOR.in(otherWaits)), visible))
+                        .where(inReview.or(REFUND_JOBS.WAITS_FOR.in(otherWaits)), IS_WAIT_LISTED_BY_ITSELF, visible))
                 .asTable("reviews");
     }
 

@@ -390,7 +390,12 @@ class BatchCheckTest {
         shop.runAndSend();
 
         assertThat(shop.outcomes(id)).containsOnly(entry(NEEDS_PERSON, 1));
-        assertThat(shop.store.engine.workList.find(Scope.ALL, key("a")).reason())
+        assertThat(shop.store
+                        .engine
+                        .situations
+                        .find(Scope.ALL, key("a"))
+                        .cause()
+                        .word())
                 .isEqualTo("held_approval");
     }
 
@@ -423,7 +428,12 @@ class BatchCheckTest {
 
         shop.runAndSend();
 
-        assertThat(shop.store.engine.workList.find(Scope.ALL, key("line")).reason())
+        assertThat(shop.store
+                        .engine
+                        .situations
+                        .find(Scope.ALL, key("line"))
+                        .cause()
+                        .word())
                 .isEqualTo("held_disputed");
     }
 

@@ -16,6 +16,7 @@ import dev.refundfence.engine.review.Reviews.OpenReview;
 import dev.refundfence.engine.review.rules.OtherRefundTotals;
 import dev.refundfence.engine.review.rules.Proposal.Details;
 import dev.refundfence.engine.review.rules.Subject;
+import dev.refundfence.engine.situation.rules.NextStep;
 import dev.refundfence.engine.types.Requester;
 import dev.refundfence.provider.ProviderOutcome.Succeeded;
 import java.util.List;
@@ -102,8 +103,7 @@ class WorkListTest {
         store.accepted(store.rows.job(withSibling).getPaymentId());
         List<OpenReview> items = work.page(Scope.ALL, null, WorkList.SortOrder.CAUSE, 0, 10);
 
-        assertThat(work.find(Scope.ALL, store.rows.key(proposed.jobId())).cause())
-                .isEqualTo(OpenReview.PROPOSED);
+        assertThat(store.situation(proposed.jobId()).next()).isEqualTo(NextStep.APPROVE_DECISION);
         assertThat(begunBy("ann", items)).extracting(OpenReview::id).containsExactly(proposed.jobId());
         assertThat(begunBy("bob", items)).isEmpty();
         assertThat(items)

@@ -8,6 +8,7 @@ import static dev.refundfence.engine.types.Resolution.PAID_ANOTHER_WAY;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import dev.refundfence.core.NextAction;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.ExpectedVersion;
@@ -24,10 +25,12 @@ import dev.refundfence.engine.review.rules.Proposal.Details;
 import dev.refundfence.engine.review.rules.ResolutionResult.Obstacle;
 import dev.refundfence.engine.review.rules.Subject;
 import dev.refundfence.engine.types.ProposalStatus;
+import dev.refundfence.engine.types.ReportSource;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderOutcome.Succeeded;
 import dev.refundfence.provider.Response;
 import dev.refundfence.refund.Fence;
+import dev.refundfence.refund.RefundState;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -198,18 +201,18 @@ class ReviewsTest {
         ExpectedVersion review = store.moveToReview(fence);
         desk.apply(desk.proposal(review.jobId(), CONFIRM_SUCCEEDED));
         RefundDetails file = refunds.details(store.rows.key(review.jobId()));
-        assertThat(file.refund().state()).isEqualTo("succeeded");
+        assertThat(file.refund().state()).isEqualTo(RefundState.SUCCEEDED);
         assertThat(file.claims())
                 .singleElement()
-                .satisfies(claim -> assertThat(claim.kind()).isEqualTo("send"));
-        assertThat(file.evidence()).extracting(RefundDetails.Observation::kind).containsExactly("event");
+                .satisfies(claim -> assertThat(claim.kind()).isEqualTo(NextAction.SEND));
+        assertThat(file.evidence()).extracting(RefundDetails.Observation::kind).containsExactly(ReportSource.EVENT);
         assertThat(file.evidence().getFirst().isProof()).isFalse();
         assertThat(file.transitions())
                 .extracting(RefundDetails.Transition::toState)
-                .startsWith("ready", "running", "manual_review")
-                .endsWith("succeeded");
+                .startsWith(RefundState.READY, RefundState.RUNNING, RefundState.MANUAL_REVIEW)
+                .endsWith(RefundState.SUCCEEDED);
         assertThat(file.transitions())
-                .allMatch(change -> change.toState().equals("manual_review") == (change.reviewReason() != null));
+                .allMatch(change -> (change.toState() == RefundState.MANUAL_REVIEW) == (change.reviewReason() != null));
         assertThat(file.resolutions()).singleElement().satisfies(resolved -> {
             assertThat(resolved.proposedBy()).isEqualTo("ann");
             assertThat(resolved.appliedAt()).isNotNull();

@@ -288,7 +288,7 @@ class WaitingRefundsTest extends ReadablePayment {
 
         assertThat(store.cancel(store.rows.key(job))).isInstanceOf(CancellationResult.Cancelled.class);
 
-        assertThat(store.engine.workList.find(Scope.ALL, store.rows.key(job))).isNull();
+        assertThat(store.situation(job).cause()).isNull();
         assertThat(state(kept)).isEqualTo("ready");
     }
 

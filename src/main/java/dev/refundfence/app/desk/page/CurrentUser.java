@@ -5,8 +5,9 @@ import static dev.refundfence.app.desk.page.Messages.message;
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.batch.FoundLine;
 import dev.refundfence.engine.db.Scope;
-import dev.refundfence.engine.review.Reviews;
 import dev.refundfence.engine.review.Reviews.OpenReview;
+import dev.refundfence.engine.situation.rules.InboxCause;
+import dev.refundfence.engine.types.HoldReason;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.net.URLEncoder;
@@ -171,7 +172,7 @@ public record CurrentUser(
     /** The page on which the inbox entry is dealt with: that of its approval, of its refund, or of its payment. */
     public String inboxItemLink(OpenReview item) {
         String key = item.operationKey();
-        if (key != null && item.cause().equals(Reviews.HELD_APPROVAL)) {
+        if (key != null && InboxCause.of(item.cause()).equals(new InboxCause.Held(HoldReason.APPROVAL))) {
             return "/desk/approval?caller=" + encode(item.caller()) + "&key=" + encode(key);
         }
         return key == null ? paymentLink(item.caller(), item.paymentId()) : refundLink(item.caller(), key);

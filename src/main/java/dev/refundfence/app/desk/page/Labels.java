@@ -9,16 +9,21 @@ import dev.refundfence.engine.batch.BatchLine;
 import dev.refundfence.engine.batch.FoundLine;
 import dev.refundfence.engine.batch.LineResult;
 import dev.refundfence.engine.books.rules.Outflow;
+import dev.refundfence.engine.books.rules.PaymentBooks.OutflowEntry;
 import dev.refundfence.engine.dispatch.LowBalances.LowBalance;
 import dev.refundfence.engine.refund.WaitingRefunds;
 import dev.refundfence.engine.report.RefundDetails.Refund;
 import dev.refundfence.engine.review.Reviews.OpenReview;
+import dev.refundfence.engine.review.rules.ResolutionRules;
 import dev.refundfence.engine.review.rules.ReviewState.ExternalMoney;
+import dev.refundfence.engine.situation.rules.MoneyStatus;
 import dev.refundfence.engine.types.BatchPauseReason;
 import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.ParsedRefund;
+import dev.refundfence.refund.RefundState;
 import java.math.BigInteger;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -81,29 +86,58 @@ public final class Labels {
     /** Selects the message {@code badge.*} for a refund in a list. The refund's own page shows the more exact {@code MoneyStatus}. */
     public static String badge(Refund refund) {
 
-        if (refund.state().equals("ready") && refund.nextRunAt() == null) {
+        if (refund.state() == RefundState.READY && refund.nextRunAt() == null) {
             return "held";
         }
-        return refund.state().matches("ready|running") ? "on_its_way" : refund.state();
+        return refund.state() == RefundState.READY || refund.state() == RefundState.RUNNING
+                ? "on_its_way"
+                : refund.state().word();
     }
 
-    /** Selects the message {@code step.*}, which says what an operator must do about an inbox entry of this cause. */
-    public static String nextStep(String cause) {
-        return switch (cause) {
-            case "proposed", "held_approval" -> "approve";
-            case "returned", "unpaid" -> "contact";
-            case "balance_changed" -> "check_first";
-            case "paid_twice",
-                    "recorded_refund_mismatch",
-                    "not_paid_after_all",
-                    "exceeds_captured",
-                    "report_unconfirmed" -> "check";
-
-            case "held_disputed" -> "held";
-            case "insufficient_balance" -> "top_up";
-            case "seller_balance_low", "seller_disconnected" -> "ask_seller";
-            default -> "decide";
+    /** The CSS class of a status's badge. */
+    public static String tone(MoneyStatus status) {
+        return switch (status) {
+            case SCHEDULED, DELAYED, AWAITING_CAPTURE, PENDING, OUTCOME_UNKNOWN -> "busy";
+            case REFUNDED, REFUNDED_EARLIER, REFUNDED_ANEW, TRANSFERRED, ALREADY_PAID -> "good";
+            case MAYBE_PAID_TWICE, FAILED, RETURNED -> "bad";
+            case CANCELLING, CANCELLED, REPLACED, HANDLED -> "";
+            default -> "warn";
         };
+    }
+
+    /** Selects a decision's messages {@code choice.*}, {@code money.*} and {@code books.*}. See {@link OfferedDecision#pays}. */
+    public static String wording(Resolution resolution, boolean pays) {
+        return switch (resolution) {
+            case PAID_ANOTHER_WAY -> pays ? resolution.word() : "payout_was_made";
+            case BOTH_OWED -> pays ? resolution.word() : "still_owed";
+            default -> resolution.word();
+        };
+    }
+
+    /** Those of the outflows that this decision can confirm or dismiss. */
+    public static List<OutflowEntry> changedBy(Resolution resolution, List<OutflowEntry> outflows) {
+        return outflows.stream()
+                .filter(entry -> ResolutionRules.wouldChangeOutflow(resolution, entry.outflow()))
+                .toList();
+    }
+
+    /** The provider's or our ID of an outflow; null if it has none that people could look up. */
+    public static @Nullable String reference(Outflow outflow) {
+        return outflow.kind() == OutflowKind.UNEXPLAINED || isPlaceholderId(outflow.reference())
+                ? null
+                : outflow.reference();
+    }
+
+    /** Where an outflow that pays none of our refunds comes from; empty if its kind says enough. */
+    public static String origin(OutflowEntry entry, CurrentUser user) {
+        Instant made = entry.outflow().createdNoLaterThan();
+        if (entry.outflow().isHistory()) {
+            return made == null ? message("lists.declared") : message("lists.declared_on", user.day(made));
+        }
+        if (entry.operationKey() != null || entry.outflow().kind() != OutflowKind.REFUND) {
+            return "";
+        }
+        return made == null ? message("lists.unmatched") : message("lists.unmatched_since", user.day(made));
     }
 
     /** Whether an approver would be warned of this decision about that outflow. An operator who decides alone is warned in the form. */

@@ -1,10 +1,10 @@
 package dev.refundfence.app.desk.page;
 
-import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.report.RefundDetails.ResolutionRow;
 import dev.refundfence.engine.review.rules.ReviewState;
+import dev.refundfence.engine.types.MoneyEffect;
 import dev.refundfence.engine.types.ReportSource;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.ReportedRefund.Status;
@@ -30,7 +30,7 @@ public record ProposalView(
         boolean outdated) {
 
     public static ProposalView of(ResolutionRow proposal, ReviewState reviewState) {
-        Resolution resolution = LowerCaseEnum.parse(Resolution.class, proposal.resolution());
+        Resolution resolution = proposal.resolution();
         Optional<Outflow> named = reviewState.outflows().stream()
                 .map(PaymentBooks.OutflowEntry::outflow)
                 .filter(outflow -> Objects.equals(proposal.outflow(), outflow.id()))
@@ -41,6 +41,16 @@ public record ProposalView(
                 named.filter(outflow -> contradictsProof(resolution, outflow)).isPresent(),
                 named.filter(outflow -> mayBeCountedTwice(resolution, outflow)).isPresent(),
                 !Objects.equals(reviewState.proposal(), proposal.id()));
+    }
+
+    /** The approver pays nothing: the manual payout was recorded with the proposal, and its proposer sends the money. */
+    public String wording() {
+        return Labels.wording(proposal.resolution(), proposal.effectKind() == MoneyEffect.SEND);
+    }
+
+    /** Whether the decision closes a refund as covered by other money, which may leave a part of it unpaid. */
+    public boolean isAlreadyPaid() {
+        return proposal.resolution() == Resolution.ALREADY_PAID;
     }
 
     static boolean contradictsProof(Resolution resolution, Outflow outflow) {

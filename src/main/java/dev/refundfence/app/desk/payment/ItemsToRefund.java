@@ -6,13 +6,10 @@ import dev.refundfence.engine.books.Payments.StoredPayment;
 import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.intake.RejectedRequests;
 import dev.refundfence.engine.intake.RejectedRequests.RejectedRequest;
-import dev.refundfence.engine.report.WorkList;
-import dev.refundfence.engine.review.Resolutions;
-import dev.refundfence.engine.review.Reviews.OpenReview;
-import dev.refundfence.engine.review.rules.ReviewState;
+import dev.refundfence.engine.report.RefundQueries;
+import dev.refundfence.engine.situation.Situations;
+import dev.refundfence.engine.situation.rules.Situation;
 import dev.refundfence.engine.types.UnpaidItem;
-import dev.refundfence.refund.RefundState;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -20,18 +17,18 @@ import org.springframework.stereotype.Component;
 @Component
 final class ItemsToRefund {
 
-    private final WorkList workList;
+    private final RefundQueries refunds;
     private final RejectedRequests rejected;
-    private final Resolutions resolutions;
+    private final Situations situations;
 
-    ItemsToRefund(WorkList workList, RejectedRequests rejected, Resolutions resolutions) {
-        this.workList = workList;
+    ItemsToRefund(RefundQueries refunds, RejectedRequests rejected, Situations situations) {
+        this.refunds = refunds;
         this.rejected = rejected;
-        this.resolutions = resolutions;
+        this.situations = situations;
     }
 
     /**
-     * @param owedMinor the least that a refund must pay to take the item's place, which is never more than the refundable balance; zero if
+     * @param owedMinor the least that a refund must pay to take the item's place; zero if
      *     the item has no amount in the payment's currency
      * @param cancelsRequest whether such a refund also cancels the caller's request
      */
@@ -51,19 +48,13 @@ final class ItemsToRefund {
                     ? new Item(id, owedMinor(payment, request.amount()), id instanceof UnpaidItem.OfKey)
                     : null;
         }
-        OpenReview entry = id instanceof UnpaidItem.OfKey
-                ? workList.find(scope, new RefundKey(payment.payment().caller(), id.key()))
+        var key = new RefundKey(payment.payment().caller(), id.key());
+        RefundQueries.RefundWithExtras unpaid = id instanceof UnpaidItem.OfKey ? refunds.find(scope, key) : null;
+        Situation situation =
+                unpaid != null && unpaid.refund().paymentId().equals(paymentId) ? situations.find(scope, key) : null;
+        return situation != null && situation.needsFollowUp()
+                ? new Item(id, situation.owed().minor(), false)
                 : null;
-        if (entry == null
-                || !OpenReview.FOLLOW_UPS.contains(entry.reason())
-                || !entry.paymentId().equals(paymentId)) {
-            return null;
-        }
-        ReviewState state = Objects.requireNonNull(resolutions.reviewState(scope, entry.subject()));
-        long minor = RefundState.PAID_ANOTHER_WAY.word().equals(entry.state())
-                ? state.shortfallMinor()
-                : entry.amountMinor();
-        return new Item(id, owedMinor(payment, new Money(minor, entry.currency())), false);
     }
 
     private static long owedMinor(StoredPayment payment, @Nullable Money amount) {

@@ -29,6 +29,7 @@ import dev.refundfence.engine.review.rules.ReviewState;
 import dev.refundfence.engine.review.rules.ReviewState.StoredCase;
 import dev.refundfence.engine.review.rules.Subject;
 import dev.refundfence.engine.types.ProposalStatus;
+import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.refund.RefundState;
 import java.util.Comparator;
@@ -177,16 +178,26 @@ class PaymentController {
                 .limit(PAGE_SIZE)
                 .toList();
         ProposalView proposed = details.resolutions().stream()
-                .filter(proposal -> proposal.status().equals(ProposalStatus.WAITING.word()))
+                .filter(proposal -> proposal.status() == ProposalStatus.WAITING)
                 .map(proposal -> ProposalView.of(proposal, reviewState))
                 .findAny()
                 .orElse(null);
         ItemsToRefund.Item item = items.find(user.scope(), details.stored(), itemText);
         boolean isItemGone = item == null && !itemText.isEmpty();
-        long formMinor = item != null
+        // A customer whose refund of 10.00 ended unpaid is not owed all 45.00 that are left.
+        boolean mayOweLess = isItemGone
+                || !rejections.isEmpty()
+                || listed.stream()
+                        .anyMatch(refund ->
+                                refund.state() == RefundState.FAILED || refund.state() == RefundState.RETURNED);
+        long usualMinor = item != null
                 ? item.owedMinor()
-                : Objects.requireNonNullElse(
-                        suggestedMinor, isItemGone ? 0 : details.stored().refundableMinor());
+                : mayOweLess ? 0 : details.stored().refundableMinor();
+        long formMinor = Objects.requireNonNullElse(suggestedMinor, usualMinor);
+        List<String> otherCallers = otherCallers(user.scope(), payment.caller());
+        List<ReviewState.Choice> choices = reviewState.choices().stream()
+                .filter(choice -> choice.resolution() != Resolution.MOVE_PAYMENT || !otherCallers.isEmpty())
+                .toList();
         return new ModelAndView("payment")
                 .addObject("item", item)
                 .addObject("isItemGone", isItemGone)
@@ -208,12 +219,21 @@ class PaymentController {
                 .addObject("aloneUpTo", resolutions.aloneUpToMinor(payment))
                 .addObject(
                         "hasRefundInReview",
-                        ours.items().stream()
-                                .anyMatch(it -> RefundState.of(it.refund().state()) == RefundState.MANUAL_REVIEW))
+                        ours.items().stream().anyMatch(it -> it.refund().state() == RefundState.MANUAL_REVIEW))
                 .addObject("standing", reviewState)
                 .addObject("outflows", outflowsToShow(reviewState))
                 .addObject("cases", cases)
-                .addObject("otherCallers", otherCallers(user.scope(), payment.caller()))
+                .addObject("otherCallers", otherCallers)
+                .addObject(
+                        "choices",
+                        choices.stream()
+                                .filter(choice -> choice.obstacle() == null)
+                                .toList())
+                .addObject(
+                        "mustMoveWait",
+                        choices.stream()
+                                .anyMatch(choice ->
+                                        choice.resolution() == Resolution.MOVE_PAYMENT && choice.obstacle() != null))
                 .addObject("movedTo", movedTo(details))
                 .addObject("decisions", Timeline.decisions(details.resolutions()))
                 .addObject("proposed", proposed)

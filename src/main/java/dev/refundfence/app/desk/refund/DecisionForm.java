@@ -88,6 +88,15 @@ public record DecisionForm(
                 paid.currency().equals(requestedCurrency) ? "" : paid.currency()));
     }
 
+    public boolean hasChosen(Resolution which) {
+        return which.word().equals(resolution);
+    }
+
+    /** Whether the operator chose this decision, for the payout, case, dispute or caller with this ID. */
+    public boolean hasSelected(Resolution which, Object id) {
+        return hasChosen(which) && selectedId.equals(id.toString());
+    }
+
     /** Whether the operator has sent this form, which is shown again because it was rejected. */
     public boolean wasSent() {
         return !version.isEmpty();

@@ -27,9 +27,11 @@ public record LineSummary(String where, String when, String nextStep) {
         String sum = user.sums(lines.stream()
                 .flatMap(found -> Stream.ofNullable(found.line().amount()))
                 .toList());
+        boolean awaitsRecovery = status == Status.WAITING && user.inRecoveryMode();
+        String word = (awaitsRecovery ? Status.PAUSED : status).word();
         return new LineSummary(
-                message("line_where." + status.word(), sum),
-                message("line_when." + status.word()),
-                message("line_next." + status.word()));
+                message("line_where." + word, sum),
+                message("line_when." + word),
+                awaitsRecovery ? message("next.end_recovery_mode") : message("line_next." + word));
     }
 }

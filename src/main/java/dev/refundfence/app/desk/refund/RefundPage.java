@@ -50,7 +50,8 @@ public final class RefundPage {
                                         key.caller(),
                                         view.refund().paymentId())
                                 .waiting())
-                .addObject("choices", RefundChoices.of(view, user))
+                .addObject("choices", RefundChoices.of(view.situation(), user))
+                .addObject("buttons", RefundButton.of(view, user))
                 .addObject("form", form)
                 .addObject("proposed", proposal == null ? null : ProposalView.of(proposal, view.standing()))
                 .addObject("changes", seen == null ? List.of() : view.eventsAfter(seen))

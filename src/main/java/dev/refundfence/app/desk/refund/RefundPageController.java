@@ -6,9 +6,14 @@ import dev.refundfence.app.desk.page.CurrentUser;
 import dev.refundfence.app.desk.page.DeskRequests;
 import dev.refundfence.app.desk.page.Notice;
 import dev.refundfence.app.operator.CallerScoped;
+import dev.refundfence.app.operator.ResolutionBody;
+import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.Refunds;
 import dev.refundfence.engine.intake.Canceller;
+import dev.refundfence.engine.report.RefundDetails;
 import dev.refundfence.refund.CancellationResult;
+import dev.refundfence.refund.RefundState;
+import dev.refundfence.refund.RefundStatus;
 import java.time.Instant;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -58,18 +63,43 @@ public class RefundPageController {
                 changed, message("refund.changed"), user.refundLink(caller, key) + "&seen=" + seen);
     }
 
-    /** Cancels a refund that cannot have been paid, such as a held one that was settled with a voucher. */
+    /**
+     * Cancels a refund that cannot have been paid, such as a held one that was settled with a voucher. {@code stillOwed} keeps the customer
+     * in the inbox, if the refund was made from an inbox item.
+     */
     @PostMapping("/desk/refund/cancel")
     @PreAuthorize("hasRole('REVIEWER')")
     @CallerScoped
     String cancel(
-            @RequestParam String caller, @RequestParam String key, CurrentUser user, RedirectAttributes redirect) {
-        CancellationResult answer =
-                refunds.cancel(RefundViewModels.parseKey(caller, key), new Canceller.Operator(user.name()));
-        if (answer instanceof CancellationResult.Cancelled) {
-            Notice.flashSuccess(redirect, message("refund.was_cancelled"));
-        } else {
-            Notice.flashRejection(redirect, message("refund.not_cancelled"));
+            @RequestParam String caller,
+            @RequestParam String key,
+            @RequestParam(defaultValue = "") String reason,
+            @RequestParam(defaultValue = "false") boolean stillOwed,
+            CurrentUser user,
+            RedirectAttributes redirect) {
+        RefundKey refund = RefundViewModels.parseKey(caller, key);
+        if (reason.isBlank()) {
+            Notice.flashRejection(redirect, message("refund.cancel_needs_reason"));
+            return "redirect:" + user.refundLink(caller, key);
+        }
+        RefundDetails.Refund before = views.find(user.scope(), caller, key);
+        boolean wasCancelled = before != null && before.state() == RefundState.CANCELLED;
+        var operator =
+                new Canceller.Operator(user.name(), ResolutionBody.requireText("reason", reason.strip()), stillOwed);
+        switch (refunds.cancel(refund, operator)) {
+            case CancellationResult.Cancelled _, CancellationResult.CancelledBeforeRequest _ ->
+                Notice.flashSuccess(
+                        redirect, message(wasCancelled ? "refund.cancelled_before" : "refund.was_cancelled"));
+            case CancellationResult.AlreadySent _ -> Notice.flashRejection(redirect, message("refund.too_late_sent"));
+            case CancellationResult.InProgress _ -> Notice.flashRejection(redirect, message("refund.cancel_busy"));
+            case CancellationResult.Closed(RefundStatus status) ->
+                Notice.flashRejection(
+                        redirect,
+                        message(
+                                status.state() == RefundState.SUCCEEDED
+                                        ? "refund.too_late_paid"
+                                        : "refund.too_late_closed"));
+            case CancellationResult.NotFound _ -> throw RefundViewModels.notFound();
         }
         return "redirect:" + user.refundLink(caller, key);
     }

@@ -5,16 +5,22 @@ import static dev.refundfence.app.desk.page.Messages.message;
 import dev.refundfence.app.desk.page.CurrentUser;
 import dev.refundfence.app.desk.page.Labels;
 import dev.refundfence.app.desk.page.Messages;
-import dev.refundfence.core.Money;
+import dev.refundfence.engine.report.RefundDetails;
 import dev.refundfence.engine.report.RefundDetails.Refund;
-import dev.refundfence.engine.review.Reviews.OpenReview;
+import dev.refundfence.engine.situation.rules.Action;
+import dev.refundfence.engine.situation.rules.InboxCause;
+import dev.refundfence.engine.situation.rules.MoneyStatus;
+import dev.refundfence.engine.situation.rules.NextStep;
+import dev.refundfence.engine.situation.rules.Situation;
+import dev.refundfence.engine.types.OutcomeKind;
+import dev.refundfence.provider.BankDetailsWait;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A refund's {@link MoneyStatus} in words, in the current user's language.
+ * A refund's {@link Situation} in words, in the current user's language.
  *
  * @param where the answer to the customer's "Where is my money?"
  * @param when the answer to the customer's "When do I get it?"
@@ -22,34 +28,38 @@ import org.jspecify.annotations.Nullable;
 public record RefundSummary(MoneyStatus status, String where, String when, String nextStep) {
 
     public static RefundSummary of(RefundViewModel view, CurrentUser user) {
-        MoneyStatus status = MoneyStatus.of(view);
+        Situation situation = view.situation();
+        MoneyStatus status = situation.status();
         Refund refund = view.refund();
-        Money amount = view.paidAmount();
         String where = message(
                 "where." + status.word(),
-                user.money(amount.minor(), amount.currency()),
+                user.money(situation.amount().minor(), situation.amount().currency()),
                 user.day(Objects.requireNonNullElse(refund.closedAt(), refund.updatedAt()))
                         .replace(' ', '\u00a0'),
                 Labels.whyFailed(refund, user));
-        String cause = view.cause();
-        // The advice for a returned or failed refund is to pay again, which is wrong if the customer was paid in
-        // another way. Only the status takes that into account, so such a refund shows the status's next step.
-        // After balance_changed, the advice is to check first.
-        boolean hasAdvice = cause != null
-                && (cause.equals(OpenReview.BALANCE_CHANGED) || !(view.needsFollowUp() && view.isUnpaid()));
-        String nextStep = view.awaitsConfirmationOfOtherMoney()
-                ? message("next.confirm_other_money")
-                : message(hasAdvice ? "advice." + cause : status.nextStep);
-        // A review reason's advice, such as "end the refund as failed", ignores that this refund may be paid, so a
-        // warning is added.
-        if (status == MoneyStatus.IN_REVIEW_UNKNOWN && view.isInReview()) {
-            nextStep = Messages.joinSentences(nextStep, message("next.may_be_paid"));
-        }
-        return new RefundSummary(
-                status,
-                where,
-                Messages.joinSentences(message("when." + status.word()), timeOrReferenceText(status, view, user)),
-                nextStep);
+        String when = Messages.joinSentences(message("when." + status.word()), timeOrReferenceText(status, view, user));
+        return new RefundSummary(status, where, when, nextStep(situation));
+    }
+
+    private static String nextStep(Situation situation) {
+        InboxCause cause = situation.cause();
+        boolean followsAdviceOfCause = switch (situation.next()) {
+            case DECIDE, RESOLVE_CASE, ADD_FUNDS, ASK_SELLER, AWAIT_DISPUTE -> true;
+            case CHECK_OTHER_MONEY -> cause == InboxCause.FollowUp.BALANCE_CHANGED;
+            default -> false;
+        };
+        return Messages.joinSentences(
+                cause != null && followsAdviceOfCause
+                        ? message("advice." + cause.word())
+                        : message("next." + situation.next().word()),
+                // The advice for a review, such as "mark the refund as failed", does not know that this refund may be
+                // paid.
+                situation.next() == NextStep.DECIDE && situation.status() == MoneyStatus.IN_REVIEW_UNKNOWN
+                        ? message("next.may_be_paid")
+                        : "",
+                situation.offers(Action.MARK_HANDLED) && cause != InboxCause.FollowUp.BALANCE_CHANGED
+                        ? message("next.or_handled")
+                        : "");
     }
 
     /** What the customer is told beyond the status: a date, or the reference by which their bank can trace the refund. May be empty. */
@@ -63,12 +73,10 @@ public record RefundSummary(MoneyStatus status, String where, String when, Strin
                         view.queuePlace() == null ? due : view.queuePlace().expectedSendAt(),
                         user);
             case DELAYED -> messageIfInFuture("summary.next_try", due, user);
-            case PENDING, OUTCOME_UNKNOWN -> messageIfInFuture("summary.next_check", due, user);
+            case PENDING, OUTCOME_UNKNOWN ->
+                messageIfInFuture("summary.next_check", user.inRecoveryMode() ? null : due, user);
             case AWAITING_BANK_DETAILS ->
-                messageIfInFuture(
-                        "summary.deadline",
-                        Objects.requireNonNull(view.bankDetailsWait()).until(),
-                        user);
+                messageIfInFuture("summary.deadline", deadlineForBankDetails(view.details()), user);
             // Another system made this refund, and our timestamps may only say when the caller told us of it. So the
             // day is taken from the payout's own record.
             case REFUNDED_EARLIER ->
@@ -80,6 +88,16 @@ public record RefundSummary(MoneyStatus status, String where, String when, Strin
             case REFUNDED, REPORTED_PAID -> reference == null ? "" : message("summary.trace", reference);
             default -> "";
         };
+    }
+
+    private static @Nullable Instant deadlineForBankDetails(RefundDetails details) {
+        return details.evidence().reversed().stream()
+                .filter(seen -> seen.isProof() && seen.outcome() == OutcomeKind.PENDING)
+                .findFirst()
+                .map(RefundDetails.Observation::detail)
+                .map(BankDetailsWait::parse)
+                .map(BankDetailsWait::until)
+                .orElse(null);
     }
 
     private static String messageIfInFuture(String key, @Nullable Instant time, CurrentUser user) {

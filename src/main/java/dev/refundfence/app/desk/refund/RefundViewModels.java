@@ -8,21 +8,16 @@ import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.core.Caller;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.engine.batch.Batch;
-import dev.refundfence.engine.batch.Batches;
 import dev.refundfence.engine.books.Payment;
 import dev.refundfence.engine.books.Payments;
 import dev.refundfence.engine.db.OperatorActions;
 import dev.refundfence.engine.db.Scope;
-import dev.refundfence.engine.dispatch.ProviderControls;
 import dev.refundfence.engine.report.AuditLog;
 import dev.refundfence.engine.report.QueuePositions;
 import dev.refundfence.engine.report.RefundDetails;
 import dev.refundfence.engine.report.RefundQueries;
-import dev.refundfence.engine.report.WorkList;
-import dev.refundfence.engine.review.Resolutions;
-import dev.refundfence.engine.review.rules.ReviewState;
-import dev.refundfence.engine.review.rules.Subject;
+import dev.refundfence.engine.situation.Situations;
+import dev.refundfence.engine.situation.rules.Situation;
 import dev.refundfence.http.ProblemException;
 import java.util.List;
 import java.util.Objects;
@@ -39,32 +34,24 @@ public final class RefundViewModels {
     private final RefundQueries refunds;
     private final Payments payments;
     private final AuditLog log;
-    private final Resolutions resolutions;
-    private final WorkList workList;
-    private final ProviderControls controls;
+    private final Situations situations;
     private final QueuePositions queuePositions;
-    private final Batches batches;
+
     private final RefundsProperties properties;
 
     RefundViewModels(
             RefundQueries refunds,
             Payments payments,
             AuditLog log,
-            Resolutions resolutions,
-            WorkList workList,
-            ProviderControls controls,
+            Situations situations,
             QueuePositions queuePositions,
-            Batches batches,
             RefundsProperties properties) {
         this.properties = properties;
         this.refunds = refunds;
         this.payments = payments;
         this.log = log;
-        this.resolutions = resolutions;
-        this.workList = workList;
-        this.controls = controls;
+        this.situations = situations;
         this.queuePositions = queuePositions;
-        this.batches = batches;
     }
 
     /** Throws a {@link ProblemException} if there is no such refund. */
@@ -72,11 +59,11 @@ public final class RefundViewModels {
         RefundKey key = parseKey(caller, operationKey);
         // The version is read before the details. If the refund changes in between, a form carries the older version
         // and is rejected, so nobody decides on facts that the page did not show.
-        ReviewState reviewState = reviewState(user.scope(), key);
-        RefundDetails details = refunds.details(key);
-        if (details == null) {
+        Situation situation = situations.find(user.scope(), key);
+        if (situation == null) {
             throw notFound();
         }
+        RefundDetails details = Objects.requireNonNull(refunds.details(key), "refunds are never deleted");
         Background background = background(user.scope(), key);
         RefundDetails.Refund refund = details.refund();
         List<Timeline.Event> others = Timeline.otherRefunds(
@@ -87,33 +74,22 @@ public final class RefundViewModels {
 
         return new RefundViewModel(
                 details,
-                reviewState,
+                situation,
                 background,
-                workList.find(user.scope(), key),
-                controls.get(refund.provider()).sendsPaused(),
-                Optional.ofNullable(refund.batchId())
-                        .flatMap(id -> batches.find(user.scope(), id))
-                        .map(Batch::state)
-                        .orElse(null),
                 queuePositions.find(refund),
                 findAll(
                         user.scope(),
-                        reviewState.external().openRefunds().stream()
+                        situation.review().external().openRefunds().stream()
                                 .limit(RefundViewModel.MAX_LISTED)
                                 .map(open -> parseKey(caller, open))
                                 .toList()),
-                Timeline.of(details, reviewState, background, others, user));
+                Timeline.of(details, situation, background, others, user));
     }
 
     private Background background(Scope scope, RefundKey key) {
         RefundQueries.RefundWithExtras found =
                 Objects.requireNonNull(refunds.find(scope, key), "refunds are never deleted");
-        var handling = new AuditLog.Filter(
-                null,
-                OperatorActions.Kind.HANDLE_RETURN.word(),
-                key.operationKey().value(),
-                null,
-                null);
+
         Optional<Payment> payment =
                 payments.find(key.caller(), found.refund().paymentId()).map(Payments.StoredPayment::payment);
         return new Background(
@@ -121,19 +97,22 @@ public final class RefundViewModels {
                 found.sentFields(),
                 payment.map(it -> it.providerRef().providerPaymentId()).orElse(null),
                 payment.map(Payment::seller).orElse(null),
-                // Other callers may have a refund with the same operation key.
-                log.page(handling, null, MAX_OTHER_REFUNDS).stream()
-                        .filter(entry -> key.caller().value().equals(entry.caller()))
-                        .findFirst()
-                        .orElse(null));
+                newestAction(key, OperatorActions.Kind.HANDLE_RETURN),
+                newestAction(key, OperatorActions.Kind.CANCEL_REFUND));
     }
 
-    public ReviewState reviewState(Scope scope, RefundKey key) {
-        ReviewState reviewState = resolutions.reviewState(scope, new Subject.OfRefund(key));
-        if (reviewState == null) {
-            throw notFound();
-        }
-        return reviewState;
+    private AuditLog.@Nullable Entry newestAction(RefundKey key, OperatorActions.Kind kind) {
+        // Other callers may have a refund with the same operation key.
+        return log
+                .page(
+                        new AuditLog.Filter(
+                                null, kind.word(), key.operationKey().value(), null, null),
+                        null,
+                        MAX_OTHER_REFUNDS)
+                .stream()
+                .filter(entry -> key.caller().value().equals(entry.caller()))
+                .findFirst()
+                .orElse(null);
     }
 
     /** Reads only the refund's own row; null if there is no such refund. */

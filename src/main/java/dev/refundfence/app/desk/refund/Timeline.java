@@ -6,8 +6,10 @@ import dev.refundfence.app.desk.page.CurrentUser;
 import dev.refundfence.app.desk.page.Labels;
 import dev.refundfence.app.desk.refund.RefundViewModel.Background;
 import dev.refundfence.core.Money;
+import dev.refundfence.core.NextAction;
 import dev.refundfence.core.Truncate;
 import dev.refundfence.engine.books.rules.Outflow;
+import dev.refundfence.engine.report.AuditLog;
 import dev.refundfence.engine.report.RefundDetails;
 import dev.refundfence.engine.report.RefundDetails.Claim;
 import dev.refundfence.engine.report.RefundDetails.Observation;
@@ -15,6 +17,8 @@ import dev.refundfence.engine.report.RefundDetails.Refund;
 import dev.refundfence.engine.report.RefundDetails.ResolutionRow;
 import dev.refundfence.engine.report.RefundDetails.Transition;
 import dev.refundfence.engine.review.rules.ReviewState;
+import dev.refundfence.engine.situation.rules.Situation;
+import dev.refundfence.engine.types.OutcomeKind;
 import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.ProposalStatus;
 import dev.refundfence.engine.types.Resolution;
@@ -65,15 +69,12 @@ public final class Timeline {
 
     /** A refund's timeline, oldest first and never empty. */
     static List<Event> of(
-            RefundDetails details,
-            ReviewState reviewState,
-            Background background,
-            List<Event> others,
-            CurrentUser user) {
+            RefundDetails details, Situation situation, Background background, List<Event> others, CurrentUser user) {
         Timeline timeline = new Timeline(details, user);
+        ReviewState reviewState = situation.review();
         Refund refund = details.refund();
-        boolean isDeclared = details.transitions().stream()
-                .anyMatch(change -> change.cause().equals(TransitionCause.DECLARED.word()));
+        boolean isDeclared =
+                details.transitions().stream().anyMatch(change -> change.cause() == TransitionCause.DECLARED);
         timeline.add(
                 refund.createdAt(),
                 "",
@@ -93,14 +94,20 @@ public final class Timeline {
                 .forEach(entry -> timeline.addOtherPayoutIfAfterRequest(entry.outflow()));
         timeline.events.addAll(decisions(details.resolutions()));
 
-        details.transitions().forEach(timeline::addTransition);
+        details.transitions().forEach(change -> timeline.addTransition(change, background));
         for (ReviewState.StoredCase stored : reviewState.cases()) {
             timeline.add(
                     stored.since(), "warn", message("cause." + stored.reason().word()), null);
         }
         var handled = background.handled();
         if (handled != null) {
-            timeline.add(handled.at(), "", message("timeline.handled", handled.operator()), handled.reason());
+            timeline.add(
+                    handled.at(),
+                    "",
+                    message(
+                            situation.replacedBy() == null ? "timeline.handled" : "timeline.replaced",
+                            handled.operator()),
+                    situation.replacedBy() == null ? handled.reason() : situation.replacedBy());
         }
         return timeline.sortedAndCapped();
     }
@@ -111,8 +118,8 @@ public final class Timeline {
         for (Refund other : ofPayment) {
             if (!other.operationKey().equals(details.refund().operationKey())) {
                 String state = switch (other.state()) {
-                    case "succeeded" -> message("timeline.other_refunded");
-                    case "ready", "running", "manual_review" -> message("timeline.other_open");
+                    case SUCCEEDED -> message("timeline.other_refunded");
+                    case READY, RUNNING, MANUAL_REVIEW -> message("timeline.other_open");
                     default -> message("timeline.other_in_doubt");
                 };
                 timeline.add(
@@ -131,29 +138,35 @@ public final class Timeline {
         if (called == null) {
             return;
         }
-        add(called, "", message(claim.kind().equals("send") ? "timeline.sent" : "timeline.looked_up", provider), null);
+        add(
+                called,
+                "",
+                message(claim.kind() == NextAction.SEND ? "timeline.sent" : "timeline.looked_up", provider),
+                null);
         boolean answered =
                 details.evidence().stream().anyMatch(seen -> Objects.equals(seen.attempt(), claim.attempt()));
         if (!answered && claim.endedAt() != null) {
             add(
                     claim.endedAt(),
                     "warn",
-                    "not_sent".equals(claim.outcome()) ? message("timeline.not_sent") : message("timeline.no_response"),
+                    claim.outcome() == OutcomeKind.NOT_SENT
+                            ? message("timeline.not_sent")
+                            : message("timeline.no_response"),
                     null);
         }
     }
 
     private void addObservation(Observation seen, boolean withPayload) {
-        String outcome = message("outcome." + seen.outcome());
+        String outcome = message("outcome." + seen.outcome().word());
         String title = switch (seen.kind()) {
-            case "event" -> message("timeline.message", provider, outcome);
-            case "settlement" -> message("timeline.in_file", outcome);
+            case EVENT -> message("timeline.message", provider, outcome);
+            case SETTLEMENT -> message("timeline.in_file", outcome);
             default -> message("timeline.answer", provider, outcome);
         };
         String tone = switch (seen.outcome()) {
-            case "succeeded" -> "good";
-            case "failed", "declined" -> "bad";
-            case "pending" -> "";
+            case SUCCEEDED -> "good";
+            case FAILED, DECLINED -> "bad";
+            case PENDING -> "";
             default -> "warn";
         };
         String amount = seen.amountMinor() != null && seen.currency() != null && Money.isCurrency(seen.currency())
@@ -189,7 +202,7 @@ public final class Timeline {
             // A new refund that needs approval is stored as a proposal to send it. Only its approval gets an event
             // here, because the timeline already shows the refund's request, and shows a rejection with the refund's
             // cancellation.
-            if (decided.resolution().equals(Resolution.SEND.word())) {
+            if (decided.resolution() == Resolution.SEND) {
                 if (decided.approvedAt() != null) {
                     events.add(new Event(
                             decided.approvedAt(),
@@ -199,11 +212,9 @@ public final class Timeline {
                 }
                 continue;
             }
-            String what = message("choice." + decided.resolution());
+            String what = message("choice." + decided.resolution().word());
             boolean alone = decided.appliedAt() != null && decided.approvedBy() == null;
-            String how = alone
-                    ? "timeline.decided"
-                    : decided.status().equals("rejected") ? "timeline.proposed_in_vain" : "timeline.proposed";
+            String how = alone ? "timeline.decided" : "timeline.proposed";
             events.add(new Event(
                     decided.proposedAt(),
                     "",
@@ -216,28 +227,42 @@ public final class Timeline {
                         message("timeline.approved", String.valueOf(decided.approvedBy()), what),
                         ""));
             }
+            if (decided.rejectedAt() != null) {
+                events.add(new Event(
+                        decided.rejectedAt(),
+                        "warn",
+                        message("timeline.rejected", String.valueOf(decided.rejectedBy()), what),
+                        Objects.requireNonNullElse(decided.rejection(), "")));
+            }
         }
         return events;
     }
 
-    private void addTransition(Transition change) {
+    private void addTransition(Transition change, Background background) {
         String reason = Objects.requireNonNullElse(change.reason(), "");
-        String title = "change." + change.cause();
+        String title = "change." + change.cause().word();
         switch (change.cause()) {
-            case "completed", "confirm_succeeded" -> add(change.at(), "good", message("change.completed"), null);
-            case "confirm_nothing_moved" -> add(change.at(), "bad", message("change.failed"), null);
-            case "rejected", "failed" ->
+            case COMPLETED, CONFIRM_SUCCEEDED -> add(change.at(), "good", message("change.completed"), null);
+            case CONFIRM_NOTHING_MOVED -> add(change.at(), "bad", message("change.failed"), null);
+            case REJECTED, FAILED ->
                 add(change.at(), "bad", message(title), StringUtils.capitalize(Labels.failureReason(reason)));
-            case "already_paid", "manual_payout", "dispute_lost" -> add(change.at(), "good", message(title), null);
-            case "returned" -> add(change.at(), "bad", message(title), null);
-            case "review" -> add(change.at(), "warn", message(title), message("cause." + change.reviewReason()));
-            case "cancelled" -> {
+            case ALREADY_PAID, MANUAL_PAYOUT, DISPUTE_LOST -> add(change.at(), "good", message(title), null);
+            case RETURNED -> add(change.at(), "bad", message(title), null);
+            case REVIEW ->
+                add(
+                        change.at(),
+                        "warn",
+                        message(title),
+                        message("cause."
+                                + Objects.requireNonNull(change.reviewReason()).word()));
+            case CANCELLED -> {
                 if (ProposalStatus.REJECTED.word().equals(details.refund().failureCode())) {
                     add(change.at(), "", message("timeline.request_rejected", change.actor()), reason);
                 }
-                add(change.at(), "", message(title, change.actor()), null);
+                AuditLog.Entry cancelled = background.cancelled();
+                add(change.at(), "", message(title, change.actor()), cancelled == null ? null : cancelled.reason());
             }
-            case "taken_over", "reopened", "send_again" -> add(change.at(), "", message(title), null);
+            case TAKEN_OVER, REOPENED, SEND_AGAIN -> add(change.at(), "", message(title), null);
             default -> {
                 // The events of the request, the provider calls and the decisions already show the other changes.
             }

@@ -358,7 +358,7 @@ public class FindController {
             refund.caller(),
             refund.operationKey(),
             refund.paymentId(),
-            refund.state(),
+            refund.state().word(),
             CsvExports.amount(new Money(refund.amountMinor(), refund.currency())),
             refund.currency(),
             CsvExports.amount(booked),

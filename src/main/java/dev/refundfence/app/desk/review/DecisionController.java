@@ -12,9 +12,11 @@ import dev.refundfence.app.desk.refund.RefundViewModels;
 import dev.refundfence.app.operator.CallerScoped;
 import dev.refundfence.app.operator.ReviewService;
 import dev.refundfence.engine.report.RefundDetails.Refund;
+import dev.refundfence.engine.review.Reviews;
 import dev.refundfence.engine.review.rules.Subject;
 import dev.refundfence.http.ProblemException;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -38,8 +40,10 @@ class DecisionController {
     private final RefundViewModels views;
     private final ReviewService service;
     private final RefundPage page;
+    private final Reviews reviews;
 
-    DecisionController(RefundViewModels views, ReviewService service, RefundPage page) {
+    DecisionController(RefundViewModels views, ReviewService service, RefundPage page, Reviews reviews) {
+        this.reviews = reviews;
         this.views = views;
         this.service = service;
         this.page = page;
@@ -95,9 +99,9 @@ class DecisionController {
             @RequestParam @Nullable Instant seen,
             CurrentUser user,
             RedirectAttributes redirect) {
+        String done = message(isDecided(id, user) ? "many.approved_before" : "decide.approved");
         Runnable approve = () -> service.approve(user.scope(), id, effect, user.name());
-        boolean isDone = Notice.runAndFlashOutcome(
-                approve, message("decide.approved"), message("decide.not_approved"), user, redirect);
+        boolean isDone = Notice.runAndFlashOutcome(approve, done, message("decide.not_approved"), user, redirect);
         return "redirect:" + LoginController.safeRedirectTarget(isDone || seen == null ? back : back + "&seen=" + seen);
     }
 
@@ -110,8 +114,13 @@ class DecisionController {
             @RequestParam String back,
             CurrentUser user,
             RedirectAttributes redirect) {
+        String done = message(isDecided(id, user) ? "approvals.not_open" : "decide.rejected");
         Runnable reject = () -> service.reject(user.scope(), id, rejection.strip(), user.name());
-        Notice.runAndFlashOutcome(reject, message("decide.rejected"), message("decide.not_rejected"), user, redirect);
+        Notice.runAndFlashOutcome(reject, done, message("decide.not_rejected"), user, redirect);
         return "redirect:" + LoginController.safeRedirectTarget(back);
+    }
+
+    private boolean isDecided(long id, CurrentUser user) {
+        return reviews.proposals(user.scope(), List.of(id)).stream().anyMatch(ApprovalController::isDecided);
     }
 }

@@ -14,7 +14,6 @@ import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.report.PaymentQueries;
 import dev.refundfence.engine.report.PersonalDataEraser;
 import dev.refundfence.engine.report.PersonalDataEraser.ErasureResult;
-import dev.refundfence.engine.report.RefundDetails;
 import dev.refundfence.engine.review.rules.Subject;
 import dev.refundfence.http.Created;
 import dev.refundfence.http.ProblemException;
@@ -64,7 +63,7 @@ class PaymentReviewController {
      */
     record PaymentResponse(
             Balance payment,
-            List<RefundDetails.ResolutionRow> resolutions,
+            List<RefundHistoryResponse.ResolutionRow> resolutions,
             @JsonUnwrapped ReviewStateResponse reviewState) {}
 
     /**
@@ -126,7 +125,12 @@ class PaymentReviewController {
         ReviewStateResponse reviewState = ReviewStateResponse.of(service.reviewStateOrThrow(scope, payment));
         PaymentQueries.Details details =
                 Objects.requireNonNull(payments.details(caller, payment.paymentId()), "payments are never deleted");
-        return new PaymentResponse(Balance.of(details.stored()), details.resolutions(), reviewState);
+        return new PaymentResponse(
+                Balance.of(details.stored()),
+                details.resolutions().stream()
+                        .map(RefundHistoryResponse.ResolutionRow::of)
+                        .toList(),
+                reviewState);
     }
 
     /** Submits an operator's decision about a payment, such as recording a manual payout. It may need a second operator's approval. */

@@ -29,6 +29,7 @@ import dev.refundfence.refund.CancellationResult;
 import dev.refundfence.refund.RefundState;
 import jakarta.validation.Valid;
 import java.security.Principal;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -73,7 +74,41 @@ class ReviewController {
         this.refunds = refunds;
     }
 
-    record ListedReview(@JsonUnwrapped OpenReview review, String version) {}
+    /** A refund or payment that needs a decision. For a payment, {@code id} and {@code attempt} are 0. */
+    record ListedReview(
+            long id,
+            String caller,
+            @Nullable String operationKey,
+            String paymentId,
+            String provider,
+            long amountMinor,
+            String currency,
+            @Nullable String state,
+            String reason,
+            long attempt,
+            Instant since,
+            long ageSeconds,
+            @Nullable Long awaitingApproval,
+            String version) {
+
+        ListedReview(OpenReview review, String version) {
+            this(
+                    review.id(),
+                    review.caller(),
+                    review.operationKey(),
+                    review.paymentId(),
+                    review.provider(),
+                    review.amountMinor(),
+                    review.currency(),
+                    review.state(),
+                    review.reason(),
+                    review.attempt(),
+                    review.since(),
+                    review.ageSeconds(),
+                    review.awaitingApproval(),
+                    version);
+        }
+    }
 
     /**
      * A refund with its history and the information that an operator needs to make a decision.
@@ -82,7 +117,7 @@ class ReviewController {
      *     {@code metadata.NAME}. An approval covers these values.
      */
     record RefundResponse(
-            @JsonUnwrapped RefundDetails details,
+            @JsonUnwrapped RefundHistoryResponse details,
             Map<String, Object> sentFields,
             @JsonUnwrapped ReviewStateResponse reviewState) {}
 
@@ -93,7 +128,7 @@ class ReviewController {
      * @param state Always {@code cancelled}.
      * @param refund The refund with this key. Null for a batch line that had not been submitted yet.
      */
-    record CancelResponse(String operationKey, String state, RefundDetails.@Nullable Refund refund) {}
+    record CancelResponse(String operationKey, String state, RefundHistoryResponse.@Nullable Refund refund) {}
 
     record Dismissed(int dismissed) {}
 
@@ -145,7 +180,9 @@ class ReviewController {
                 ReviewStateResponse.of(service.reviewStateOrThrow(scope, new Subject.OfRefund(key)));
         RefundDetails details = Objects.requireNonNull(queries.details(key), "refunds are never deleted");
         return new RefundResponse(
-                details, Objects.requireNonNull(queries.find(scope, key)).sentFields(), reviewState);
+                RefundHistoryResponse.of(details),
+                Objects.requireNonNull(queries.find(scope, key)).sentFields(),
+                reviewState);
     }
 
     /**
@@ -182,7 +219,9 @@ class ReviewController {
     private CancelResponse toCancelResponse(RefundKey key) {
         RefundDetails details = queries.details(key);
         return new CancelResponse(
-                key.operationKey().value(), RefundState.CANCELLED.word(), details == null ? null : details.refund());
+                key.operationKey().value(),
+                RefundState.CANCELLED.word(),
+                details == null ? null : RefundHistoryResponse.Refund.of(details.refund()));
     }
 
     /**

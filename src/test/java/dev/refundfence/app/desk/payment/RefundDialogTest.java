@@ -75,7 +75,8 @@ class RefundDialogTest {
     void mistyped_refund_can_be_cancelled_until_sent() {
         Page made = dialog(payment, "0.90").send(PATH, "reason", "ticket 7");
 
-        Page cancelled = made.send(CANCEL);
+        assertThat(made.send(CANCEL, "reason", " ").text()).contains("Enter a reason for cancelling");
+        Page cancelled = made.send(CANCEL, "reason", "mistyped");
 
         assertThat(cancelled.text()).contains("The refund has been cancelled").doesNotContain("Cancel this refund");
         assertThat(left()).isEqualTo(10_000);
@@ -128,7 +129,7 @@ class RefundDialogTest {
     void dialog_creates_no_refund_if_payment_changed_since_it_opened() {
         Page first = dialog(payment, "0.20").send(PATH, "reason", "ticket 7");
         Page stale = dialog(payment, "0.20");
-        first.send(CANCEL);
+        first.send(CANCEL, "reason", "mistyped");
         confirm(dialog(payment, "0.20"));
 
         assertThat(confirm(stale)).contains("No refund was created");

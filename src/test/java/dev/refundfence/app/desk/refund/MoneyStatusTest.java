@@ -7,11 +7,13 @@ import static dev.refundfence.app.desk.refund.SampleRefund.paidAnotherWay;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.engine.report.QueuePositions.QueuePosition;
-import dev.refundfence.engine.types.BatchState;
+import dev.refundfence.engine.situation.rules.MoneyStatus;
+import dev.refundfence.engine.situation.rules.SituationFacts.Mark;
 import dev.refundfence.engine.types.CaseReason;
 import dev.refundfence.engine.types.HoldReason;
 import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.TransitionCause;
+import dev.refundfence.engine.types.WaitsFor;
 import dev.refundfence.provider.BankDetailsWait;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
@@ -29,7 +31,7 @@ class MoneyStatusTest {
         }
         for (StopReason reason : StopReason.values()) {
             assertThat(ready().sent("unknown")
-                            .with(it -> it.stopReason = reason)
+                            .with(it -> it.waitsFor = new WaitsFor.Stopped(reason))
                             .status())
                     .isEqualTo(MoneyStatus.OUTCOME_UNKNOWN);
         }
@@ -101,9 +103,8 @@ class MoneyStatusTest {
 
     @Test
     void unsent_refund_of_a_cancelled_batch_is_shown_as_being_cancelled() {
-        assertThat(ready().with(it -> it.batchState = BatchState.PAUSED).status())
-                .isEqualTo(MoneyStatus.SCHEDULED);
-        assertThat(ready().with(it -> it.batchState = BatchState.CANCELLED).status())
+
+        assertThat(ready().with(it -> it.marks.add(Mark.BATCH_CANCELLED)).status())
                 .isEqualTo(MoneyStatus.CANCELLING);
     }
 
@@ -115,14 +116,14 @@ class MoneyStatusTest {
                 .observed("settlement", "mismatch", null, 9)
                 .view();
 
-        assertThat(view.providerReport().amountMinor()).isEqualTo(1501);
-        assertThat(view.differingLine().amountMinor()).isEqualTo(9);
+        assertThat(view.reports().latest().amountMinor()).isEqualTo(1501);
+        assertThat(view.reports().differingLine().amountMinor()).isEqualTo(9);
     }
 
     @Test
     void customer_is_told_the_deadline_for_providing_bank_details() {
         String until = new BankDetailsWait(Instant.parse("2027-02-06T04:26:40Z")).reason();
-        SampleRefund refund = ready().observed("reconcile", "pending", until, 1500);
+        SampleRefund refund = ready().observed("lookup", "pending", until, 1500);
 
         assertThat(refund.summary().when()).endsWith("Please respond by 6 Feb 2027, 04:26.");
         assertThat(refund.observed("event", "pending", "pending", 1500)
@@ -130,9 +131,9 @@ class MoneyStatusTest {
                         .where())
                 .as("a late webhook")
                 .contains("bank details");
-        assertThat(refund.observed("reconcile", "pending", "processing", 1500).status())
+        assertThat(refund.observed("lookup", "pending", "processing", 1500).status())
                 .isEqualTo(MoneyStatus.PENDING);
-        assertThat(refund.observed("reconcile", "pending", new BankDetailsWait(null).reason(), 1500)
+        assertThat(refund.observed("lookup", "pending", new BankDetailsWait(null).reason(), 1500)
                         .summary()
                         .when())
                 .endsWith("the refund fails.");
@@ -140,7 +141,7 @@ class MoneyStatusTest {
 
     @Test
     void desk_explains_that_a_refund_is_waiting_for_the_payment_to_be_captured() {
-        assertThat(ready().with(it -> it.stopReason = StopReason.NOT_CAPTURED)
+        assertThat(ready().with(it -> it.waitsFor = new WaitsFor.Stopped(StopReason.NOT_CAPTURED))
                         .summary()
                         .when())
                 .contains("once the payment is collected");

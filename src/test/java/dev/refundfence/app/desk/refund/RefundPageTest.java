@@ -10,12 +10,15 @@ import dev.refundfence.app.desk.page.CurrentUser;
 import dev.refundfence.app.desk.page.Labels;
 import dev.refundfence.app.desk.page.Language;
 import dev.refundfence.app.desk.page.Messages;
-import dev.refundfence.engine.report.WorkList;
-import dev.refundfence.engine.types.BatchState;
+import dev.refundfence.core.Money;
+import dev.refundfence.engine.situation.rules.MoneyStatus;
+import dev.refundfence.engine.situation.rules.SituationFacts.Mark;
+import dev.refundfence.engine.situation.rules.SituationFacts.Replacement;
 import dev.refundfence.engine.types.CaseReason;
 import dev.refundfence.engine.types.HoldReason;
 import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.TransitionCause;
+import dev.refundfence.engine.types.WaitsFor;
 import dev.refundfence.provider.BankDetailsWait;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
@@ -92,9 +95,9 @@ class RefundPageTest {
     @Test
     void explanation_of_why_a_refund_needs_review_never_says_whether_it_was_paid() {
         REFUNDS.values().stream()
-                .map(refund -> refund.view().cause())
+                .map(refund -> refund.view().situation().cause())
                 .filter(cause -> cause != null)
-                .forEach(cause -> assertThat(Messages.message("about." + cause))
+                .forEach(cause -> assertThat(Messages.message("about." + cause.word()))
                         .doesNotContainPattern(
                                 "(?i)we sent|not been (sent|paid|refunded)|not received|refund was paid"));
     }
@@ -134,7 +137,7 @@ class RefundPageTest {
             all.put("held " + hold, held(hold));
         }
         for (StopReason reason : StopReason.values()) {
-            all.put("stopped " + reason, ready().with(it -> it.stopReason = reason));
+            all.put("stopped " + reason, ready().with(it -> it.waitsFor = new WaitsFor.Stopped(reason)));
         }
         for (ReviewReason reason : ReviewReason.values()) {
             all.put("review " + reason, typical(reason));
@@ -150,11 +153,9 @@ class RefundPageTest {
                 "lost response, then stopped for a review",
                 inReview(ReviewReason.CHECK_PAYMENT).sent("unknown"));
         all.put("bank details", ready().observed("send", "pending", new BankDetailsWait(null).reason(), 1500));
-        all.put(
-                "queued for funds",
-                ready().answered("pending", 1500).with(it -> it.inboxReason = WorkList.LOW_BALANCE));
-        all.put("provider paused", ready().with(it -> it.isPaused = true));
-        all.put("batch cancelled", ready().with(it -> it.batchState = BatchState.CANCELLED));
+        all.put("queued for funds", ready().answered("pending", 1500).with(it -> it.waitsFor = WaitsFor.Simple.TOP_UP));
+        all.put("provider paused", ready().with(it -> it.marks.add(Mark.SENDS_PAUSED)));
+        all.put("batch cancelled", ready().with(it -> it.marks.add(Mark.BATCH_CANCELLED)));
         all.put("declared", new SampleRefund(RefundState.SUCCEEDED).after(TransitionCause.DECLARED, null));
         all.put("transferred", paidAnotherWay(TransitionCause.MANUAL_PAYOUT));
         all.put("already paid", paidAnotherWay(TransitionCause.ALREADY_PAID).withOtherMoney(OutflowKind.REFUND, 1500));
@@ -162,6 +163,10 @@ class RefundPageTest {
         all.put("unknown failure code", failed("a_raw_code"));
         all.put("charged back", paidAnotherWay(TransitionCause.DISPUTE_LOST).withOtherMoney(OutflowKind.DISPUTE, 1500));
         all.put("returned and disputed", new SampleRefund(RefundState.RETURNED).with(it -> it.isDisputed = true));
+        all.put("recovery mode", ready().with(it -> it.marks.add(Mark.RECOVERY_MODE)));
+        all.put("handled", failed("a_raw_code").with(it -> it.waitsFor = null));
+        all.put("replaced", failed("a_raw_code").replacedBy(new Replacement("new", null)));
+        all.put("refunded anew", failed("a_raw_code").replacedBy(new Replacement("new", new Money(1500, "EUR"))));
         return all;
     }
 
@@ -215,7 +220,9 @@ class RefundPageTest {
                 "summary",
                 refund.summary(),
                 "choices",
-                RefundChoices.of(refund.view(), SampleRefund.USER),
+                RefundChoices.of(refund.view().situation(), SampleRefund.USER),
+                "buttons",
+                RefundButton.of(refund.view(), SampleRefund.USER),
                 "form",
                 DecisionForm.prefilledFor(refund.view()),
                 "waitingLines",

@@ -1,38 +1,52 @@
 package dev.refundfence.app.desk.refund;
 
 import dev.refundfence.app.desk.page.CurrentUser;
+import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.core.Money;
+import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.books.rules.DuplicateRule;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.OutflowStatus;
 import dev.refundfence.engine.books.rules.PaymentBooks.OutflowEntry;
 import dev.refundfence.engine.db.Scope;
+import dev.refundfence.engine.refund.rules.RefundFacts;
 import dev.refundfence.engine.report.QueuePositions.QueuePosition;
 import dev.refundfence.engine.report.RefundDetails;
 import dev.refundfence.engine.report.RefundDetails.Claim;
 import dev.refundfence.engine.report.RefundDetails.Observation;
 import dev.refundfence.engine.report.RefundDetails.Transition;
-import dev.refundfence.engine.review.Reviews.OpenReview;
 import dev.refundfence.engine.review.rules.OtherRefundTotals;
 import dev.refundfence.engine.review.rules.ReviewState;
-import dev.refundfence.engine.types.BatchState;
+import dev.refundfence.engine.situation.rules.MoneyStatus;
+import dev.refundfence.engine.situation.rules.Situation;
+import dev.refundfence.engine.situation.rules.SituationFacts;
+import dev.refundfence.engine.situation.rules.SituationFacts.Mark;
+import dev.refundfence.engine.situation.rules.SituationFacts.Replacement;
 import dev.refundfence.engine.types.CaseReason;
 import dev.refundfence.engine.types.HoldReason;
+import dev.refundfence.engine.types.OutcomeKind;
 import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.OutflowState;
 import dev.refundfence.engine.types.ReportSource;
+import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.engine.types.TransitionCause;
 import dev.refundfence.engine.types.WaitsFor;
+import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
+import dev.refundfence.refund.Attempt;
 import dev.refundfence.refund.RefundState;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Builds the view model of a refund of €15.00 without a database. */
 final class SampleRefund {
@@ -41,14 +55,12 @@ final class SampleRefund {
     static final Instant NOW = Instant.EPOCH;
     static final CurrentUser USER = new CurrentUser("ann", List.of("reviewer"), Scope.ALL, false, ZoneOffset.UTC, NOW);
 
-    boolean isPaused;
+    final Set<Mark> marks = EnumSet.noneOf(Mark.class);
     boolean isDisputed;
 
-    BatchState batchState;
     QueuePosition place;
     String failureCode;
-    StopReason stopReason;
-    String inboxReason;
+    WaitsFor waitsFor;
 
     private final RefundState state;
     private final List<Claim> claims = new ArrayList<>();
@@ -58,27 +70,31 @@ final class SampleRefund {
     private final List<OutflowEntry> external = new ArrayList<>();
     private final List<ReviewState.StoredCase> cases = new ArrayList<>();
     private String providerRefundId;
-    private String reviewReason;
-    private HoldReason hold;
+    private ReviewReason reviewReason;
+    private Replacement replacement;
+    private final List<dev.refundfence.engine.refund.rules.Observation> reports = new ArrayList<>();
 
     SampleRefund(RefundState state) {
         this.state = state;
-        this.inboxReason = state == RefundState.RETURNED ? "returned" : null;
+        this.waitsFor = switch (state) {
+            case RETURNED -> WaitsFor.Simple.RETURNED;
+            case FAILED -> WaitsFor.Simple.UNPAID;
+            default -> null;
+        };
     }
 
     static SampleRefund inReview(ReviewReason reason) {
         var refund = new SampleRefund(RefundState.MANUAL_REVIEW);
-        refund.reviewReason = reason.word();
-        refund.inboxReason = reason.word();
+        refund.reviewReason = reason;
+        refund.waitsFor = new WaitsFor.Review(reason);
         return refund.after(TransitionCause.REVIEW, "a_raw_code");
     }
 
     static SampleRefund held(HoldReason hold) {
         var refund = new SampleRefund(RefundState.READY);
-        refund.hold = hold;
+        refund.waitsFor = new WaitsFor.Held(hold);
         refund.isDisputed = hold == HoldReason.DISPUTED;
-        refund.inboxReason =
-                hold == HoldReason.DISPUTED || hold == HoldReason.APPROVAL ? new WaitsFor.Held(hold).word() : null;
+
         return refund;
     }
 
@@ -100,20 +116,64 @@ final class SampleRefund {
     }
 
     SampleRefund after(TransitionCause cause, String reason) {
-        transitions.add(new Transition(null, state.word(), 1, cause.word(), "worker", reason, reviewReason, NOW));
+        transitions.add(new Transition(null, state, 1, cause, "worker", reason, reviewReason, NOW));
+        Optional.ofNullable(Map.of(
+                                TransitionCause.DECLARED,
+                                Mark.DECLARED,
+                                TransitionCause.ALREADY_PAID,
+                                Mark.CLOSED_AS_ALREADY_PAID,
+                                TransitionCause.DISPUTE_LOST,
+                                Mark.CLOSED_BY_CHARGEBACK)
+                        .get(cause))
+                .ifPresent(marks::add);
+        return this;
+    }
+
+    SampleRefund replacedBy(Replacement other) {
+        replacement = other;
+        waitsFor = null;
         return this;
     }
 
     SampleRefund sent(String outcome) {
-        claims.add(new Claim(claims.size() + 1, "send", NOW, NOW, outcome, NOW, null, "worker"));
+        claims.add(new Claim(
+                claims.size() + 1,
+                NextAction.SEND,
+                NOW,
+                NOW,
+                LowerCaseEnum.parse(OutcomeKind.class, outcome),
+                NOW,
+                null,
+                "worker"));
         return this;
     }
 
     SampleRefund observed(String kind, String outcome, String detail, long minor) {
         boolean isProof = !kind.equals("event");
         providerRefundId = outcome.matches("pending|succeeded") ? "re1" : providerRefundId;
+        ReportSource source = LowerCaseEnum.parse(ReportSource.class, kind);
+        ProviderOutcome said = switch (outcome) {
+            case "pending" -> new ProviderOutcome.Pending("re1", detail);
+            case "succeeded" -> new ProviderOutcome.Succeeded("re1");
+            case "declined" -> new ProviderOutcome.Declined(detail);
+            default -> new ProviderOutcome.Mismatch("amount");
+        };
+        reports.add(new dev.refundfence.engine.refund.rules.Observation(1, source, 1L, said, "re1", isProof));
         evidence.add(new Observation(
-                1, kind, 1L, outcome, detail, null, "re1", null, minor, "EUR", isProof, false, NOW, "{}"));
+                1,
+                source,
+                1L,
+                OutcomeKind.of(said),
+                detail,
+                null,
+                "re1",
+                null,
+                minor,
+                "EUR",
+                isProof,
+                false,
+                NOW,
+                "{}"));
         return this;
     }
 
@@ -136,7 +196,7 @@ final class SampleRefund {
 
     SampleRefund withCase(CaseReason reason) {
         cases.add(new ReviewState.StoredCase(1, reason, "key", null, 1500, NOW, false));
-        inboxReason = reason.word();
+
         return this;
     }
 
@@ -152,6 +212,7 @@ final class SampleRefund {
 
     RefundViewModel view() {
         var refund = new RefundDetails.Refund(
+                1,
                 "key",
                 "shop",
                 "pay",
@@ -160,8 +221,8 @@ final class SampleRefund {
                 null,
                 null,
                 "EUR",
-                state.word(),
-                "send",
+                state,
+                NextAction.SEND,
                 claims.size(),
                 state.isClosed() ? null : reviewReason == null ? "a_raw_code" : "the details of the review",
                 reviewReason,
@@ -171,7 +232,7 @@ final class SampleRefund {
                 providerRefundId,
                 null,
                 null,
-                state == RefundState.READY && hold == null ? NOW.plusSeconds(600) : null,
+                state == RefundState.READY && !(waitsFor instanceof WaitsFor.Held) ? NOW.plusSeconds(600) : null,
                 NOW,
                 NOW,
                 null,
@@ -183,14 +244,23 @@ final class SampleRefund {
                 evidence,
                 transitions,
                 List.of(),
-                hold == null ? null : hold.word(),
-                stopReason == null ? null : stopReason.word(),
+                null,
+                waitsFor instanceof WaitsFor.Stopped(StopReason reason) ? reason : null,
                 null);
         long externalMinor =
                 external.stream().mapToLong(OutflowEntry::countedMinor).sum();
         var standing = new ReviewState(
                 "v",
-                List.of(),
+                state == RefundState.MANUAL_REVIEW
+                        ? Stream.of(
+                                        Resolution.LOOK_UP_AGAIN,
+                                        Resolution.SEND_AGAIN,
+                                        Resolution.BOTH_OWED,
+                                        Resolution.CONFIRM_SUCCEEDED,
+                                        Resolution.CONFIRM_NOTHING_MOVED)
+                                .map(it -> new ReviewState.Choice(it, true, null))
+                                .toList()
+                        : List.of(),
                 outflows,
                 null,
                 new ReviewState.ExternalMoney(external, List.of(), externalMinor, 0),
@@ -203,17 +273,39 @@ final class SampleRefund {
                 cases,
                 null,
                 null);
-        var work = inboxReason == null
-                ? null
-                : new OpenReview(
-                        1, "shop", "key", "pay", "stripe", 1500, "EUR", state.word(), inboxReason, 1, NOW, 0, null);
-        var background = new RefundViewModel.Background(null, Map.of(), null, null, null);
-        var events = Timeline.of(details, standing, background, List.of(), USER);
-        return new RefundViewModel(details, standing, background, work, isPaused, batchState, place, List.of(), events);
+        if (standing.possibleDuplicate()) {
+            marks.add(Mark.MAY_BE_PAID_BY_UNSEEN_MONEY);
+        }
+        var calls = claims.stream()
+                .map(claim -> new RefundFacts.Call(
+                        new Attempt(claim.attempt()), claim.kind(), NOW, NOW, claim.outcome(), null))
+                .toList();
+        var amount = new Money(1500, "EUR");
+        var situation = Situation.of(new SituationFacts(
+                state,
+                amount,
+                amount,
+                NextAction.SEND,
+                waitsFor,
+                calls,
+                reports,
+                marks,
+                amount,
+                replacement,
+                null,
+                standing));
+        var background = new RefundViewModel.Background(null, Map.of(), null, null, null, null);
+        return new RefundViewModel(
+                details,
+                situation,
+                background,
+                place,
+                List.of(),
+                Timeline.of(details, situation, background, List.of(), USER));
     }
 
     MoneyStatus status() {
-        return MoneyStatus.of(view());
+        return view().situation().status();
     }
 
     RefundSummary summary() {

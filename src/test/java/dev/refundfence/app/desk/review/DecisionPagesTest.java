@@ -139,8 +139,8 @@ class DecisionPagesTest {
         assertThat(desk.as("vera").open(page).text()).doesNotContain("Cancel this refund");
         assertThat(ann.open(page).text()).contains("On hold during a dispute", "This cannot be undone");
 
-        assertThat(ann.open(page).send(CANCEL).text())
-                .contains("The refund has been cancelled", "Cancelled by ann")
+        assertThat(ann.open(page).send(CANCEL, "reason", "took a voucher").text())
+                .contains("The refund has been cancelled", "Cancelled by ann took a voucher")
                 .doesNotContain("Cancel this refund");
     }
 
@@ -149,17 +149,22 @@ class DecisionPagesTest {
         long unsent = stopByDashboardRefunds(store.accepted(), 1_500);
         long unanswered = store.inReview().jobId();
 
-        assertThat(ann.open(desk.page("refund", unsent)).send(CANCEL).text()).contains("The refund has been cancelled");
+        assertThat(ann.open(desk.page("refund", unsent))
+                        .send(CANCEL, "reason", "took a voucher")
+                        .text())
+                .contains("The refund has been cancelled");
         Page page = ann.open(desk.page("refund", unanswered));
         assertThat(page.text()).doesNotContain("Cancel this refund");
         assertThat(page.send(
                                 CANCEL,
+                                "reason",
+                                "voucher",
                                 "caller",
                                 "shop",
                                 "key",
                                 desk.key(unanswered).operationKey().value())
                         .text())
-                .contains("The refund could not be cancelled", "Needs review, outcome unknown");
+                .contains("It was already sent to the provider", "Needs review, outcome unknown");
     }
 
     @Test
@@ -176,8 +181,9 @@ class DecisionPagesTest {
                 .contains("This decision cannot be approved", "is disputed")
                 .doesNotContain("Approve:");
         assertThat(page.send("/desk/reject", "rejection", "disputed").text())
-                .contains("Decision rejected", "which was rejected", "Resolve this issue on the payment page")
+                .contains("Decision rejected", "Do not send the money again", "Continue on the payment page")
                 .doesNotContain("ann proposes");
+        assertThat(ann.open("/desk").text()).contains("bob rejected “Refund by manual payout”. disputed");
     }
 
     @Test

@@ -436,7 +436,7 @@ public sealed class PaymentBooks permits CompleteBooks {
         return refund != null && refund.sent();
     }
 
-    boolean isDeclaredEarlierRefund(Refund refund) {
+    public boolean isDeclaredEarlierRefund(Refund refund) {
         return unreversedOutflowsOf(refund).stream().anyMatch(Outflow::isHistory);
     }
 

@@ -192,6 +192,32 @@ public record DecisionFacts(
         return Math.clamp(refund().amountMinor() - coveredMinor, 0, refund().amountMinor());
     }
 
+    /**
+     * Whether enough money to settle this refund has left the payment without its requester or operators having seen it. Unlike a send,
+     * this also counts the requester's own later refunds. For example, the shop's 10.00 are returned. Its earlier refund of 20.00 was for
+     * something else, but a later one of 10.00 may be the retry.
+     */
+    public boolean mayBePaidByUnseenMoney() {
+        PaymentBooks.Refund own = refund();
+        long earlierMinor = books.refunds().stream()
+                .filter(other -> other.id() < own.id()
+                        && other.requester().isSameAs(own.requester())
+                        && !other.endedUnpaid()
+                        && !other.rejected())
+                .mapToLong(PaymentBooks.Refund::amountMinor)
+                .sum();
+        long seenMinor = Math.max(reviewed().bothOwedMinor(), own.seenMinor() + earlierMinor);
+        return DuplicateRule.isPossibleDuplicate(
+                externalMoneyOfNextPayout().minor() - seenMinor,
+                own.amountMinor(),
+                books.duplicateRule().thresholdPercent());
+    }
+
+    /** See {@link RefundUnderReview#isWaived}. */
+    public boolean isWaived() {
+        return reviewed().isWaived();
+    }
+
     /** Null unless the payment has an outflow with this id. */
     public @Nullable Outflow outflow(@Nullable Long id) {
         return books.outflows().stream()

@@ -17,7 +17,7 @@ public record LoadedDetails(
         @Nullable SendHistory sendsOfPaidRefund,
         MoveRules.@Nullable Facts move) {
 
-    static final LoadedDetails NONE = new LoadedDetails(Details.NONE, null, null, null);
+    public static final LoadedDetails NONE = new LoadedDetails(Details.NONE, null, null, null);
 
     /**
      * A refund at the provider. It may be of any payment of the merchant account.

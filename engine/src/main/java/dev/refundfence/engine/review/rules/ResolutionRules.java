@@ -416,7 +416,8 @@ public record ResolutionRules(DecisionFacts facts, ProviderContract contract) {
         };
     }
 
-    private static boolean wouldChangeOutflow(Resolution resolution, Outflow outflow) {
+    /** Whether {@code confirm_outflow} or {@code dismiss_outflow} applies to this outflow. */
+    public static boolean wouldChangeOutflow(Resolution resolution, Outflow outflow) {
         // This outflow was a placeholder for money that the provider has since listed as a specific refund or dispute.
         // Confirming it would subtract that money from the balance twice.
         if (outflow.kind() == OutflowKind.UNEXPLAINED

@@ -81,6 +81,10 @@ public record ReviewState(
     /** An open dispute. {@code amount} is null if the provider named none. {@code since}: when its newest report came. */
     public record OpenDispute(String id, @Nullable Money amount, Instant since) {}
 
+    public boolean hasExternalMoney() {
+        return !external.outflows().isEmpty() || !external.openRefunds().isEmpty();
+    }
+
     public List<Choice> offered() {
         return choices.stream().filter(choice -> choice.obstacle() == null).toList();
     }

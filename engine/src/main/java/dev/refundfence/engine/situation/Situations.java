@@ -1,0 +1,182 @@
+package dev.refundfence.engine.situation;
+
+import static dev.refundfence.engine.schema.Tables.BATCHES;
+import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
+
+import dev.refundfence.core.Caller;
+import dev.refundfence.core.Money;
+import dev.refundfence.core.OperationKey;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.engine.books.Payments.StoredPayment;
+import dev.refundfence.engine.books.rules.CompleteBooks;
+import dev.refundfence.engine.books.rules.Outflow;
+import dev.refundfence.engine.books.rules.PaymentBooks;
+import dev.refundfence.engine.db.Scope;
+import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.db.Tx;
+import dev.refundfence.engine.intake.UnpaidItems;
+import dev.refundfence.engine.refund.Refund;
+import dev.refundfence.engine.refund.RefundHistory;
+import dev.refundfence.engine.review.ReviewStates;
+import dev.refundfence.engine.review.rules.DecisionFacts;
+import dev.refundfence.engine.review.rules.StoredProposal;
+import dev.refundfence.engine.review.rules.Subject;
+import dev.refundfence.engine.schema.tables.records.BatchesRecord;
+import dev.refundfence.engine.situation.rules.Situation;
+import dev.refundfence.engine.situation.rules.SituationFacts;
+import dev.refundfence.engine.situation.rules.SituationFacts.Mark;
+import dev.refundfence.engine.types.BatchState;
+import dev.refundfence.engine.types.ProposalStatus;
+import dev.refundfence.engine.types.TransitionCause;
+import dev.refundfence.refund.RefundState;
+import dev.refundfence.refund.RejectionCode;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jooq.Condition;
+import org.jooq.Field;
+import org.jooq.impl.DSL;
+import org.jspecify.annotations.Nullable;
+
+/** Reads refunds' {@link Situation}s. The number of SQL statements does not depend on the number of refunds. */
+public record Situations(Transactions transactions, ReviewStates reviewStates) {
+
+    /** Null if there is no such refund. */
+    public @Nullable Situation find(Scope scope, RefundKey key) {
+        return findAll(scope, List.of(key)).get(key);
+    }
+
+    /** Leaves out the keys that name no refund. */
+    public Map<RefundKey, Situation> findAll(Scope scope, Collection<RefundKey> keys) {
+        return transactions.read(tx -> {
+            List<ReviewStates.Shown> found = reviewStates.read(
+                    tx, scope, keys.stream().map(Subject.OfRefund::new).toList());
+            List<Refund> refunds =
+                    found.stream().map(shown -> shown.history().row()).toList();
+            Map<Long, BatchesRecord> batches = readBatches(tx, refunds);
+            Map<RefundKey, Long> madeFrom = readNewestMadeFrom(tx, refunds);
+            Map<RefundKey, Situation> situations = new HashMap<>();
+            for (ReviewStates.Shown shown : found) {
+                Refund refund = shown.history().row();
+                situations.put(
+                        refund.key(),
+                        Situation.of(toFacts(shown, batches.get(refund.batchId()), madeFrom.get(refund.key()))));
+            }
+            return situations;
+        });
+    }
+
+    private static Map<Long, BatchesRecord> readBatches(Tx tx, List<Refund> refunds) {
+        List<Long> ids = refunds.stream()
+                .flatMap(refund -> Stream.ofNullable(refund.batchId()))
+                .distinct()
+                .toList();
+        return ids.isEmpty()
+                ? new HashMap<>()
+                : tx.selectFrom(BATCHES).where(BATCHES.ID.in(ids)).fetchMap(BATCHES.ID);
+    }
+
+    /** For each refund that ended unpaid, the ID of the newest refund that was made from its inbox item. */
+    private static Map<RefundKey, Long> readNewestMadeFrom(Tx tx, List<Refund> refunds) {
+        List<Condition> madeFrom = refunds.stream()
+                .filter(refund -> refund.state().isClosed()
+                        && refund.state() != RefundState.SUCCEEDED
+                        && refund.waitsFor() == null)
+                .map(refund -> DSL.and(
+                        REFUND_JOBS.CALLER.eq(refund.caller()),
+                        REFUND_JOBS.PAYMENT_ID.eq(refund.paymentId()),
+                        REFUND_JOBS.MADE_FROM_KEY.eq(refund.operationKey())))
+                .toList();
+        Field<Long> newest = DSL.max(REFUND_JOBS.ID);
+        return madeFrom.isEmpty()
+                ? Map.of()
+                : tx.select(REFUND_JOBS.CALLER, REFUND_JOBS.MADE_FROM_KEY, newest)
+                        .from(REFUND_JOBS.forceIndex("ix_refund_jobs_payment"))
+                        .where(DSL.or(madeFrom))
+                        .groupBy(REFUND_JOBS.CALLER, REFUND_JOBS.MADE_FROM_KEY)
+                        .fetchMap(
+                                row -> new RefundKey(new Caller(row.value1()), new OperationKey(row.value2())),
+                                row -> row.get(newest));
+    }
+
+    private static SituationFacts toFacts(
+            ReviewStates.Shown shown, @Nullable BatchesRecord batch, @Nullable Long madeFromIt) {
+        RefundHistory history = shown.history();
+        Refund refund = history.row();
+        StoredProposal newest = shown.facts().newestResolution();
+        return new SituationFacts(
+                refund.state(),
+                refund.amount(),
+                Objects.requireNonNullElse(refund.moved(), refund.amount()),
+                refund.nextAction(),
+                refund.waitsFor(),
+                history.claims().stream().map(RefundHistory.Claim::call).toList(),
+                history.observations(),
+                marks(shown, batch),
+                new Money(
+                        StoredPayment.of(shown.payment()).refundableMinor(),
+                        shown.payment().getCurrency()),
+                replacement(shown.facts().books(), refund, madeFromIt),
+                newest != null && newest.status() == ProposalStatus.WAITING ? newest.id() : null,
+                shown.state());
+    }
+
+    private static Set<Mark> marks(ReviewStates.Shown shown, @Nullable BatchesRecord batch) {
+        Refund refund = shown.history().row();
+        DecisionFacts facts = shown.facts();
+        return Stream.of(Mark.values())
+                .filter(mark -> switch (mark) {
+                    case RECOVERY_MODE -> shown.history().isInRecoveryMode();
+                    case SENDS_PAUSED -> shown.history().pauseReason() != null;
+                    case BATCH_CANCELLED -> batch != null && batch.getState() == BatchState.CANCELLED;
+                    case LISTED_BY_BATCH ->
+                        batch != null
+                                && refund.state() == RefundState.FAILED
+                                && !facts.isWaived()
+                                && !isHandledWith(batch, refund);
+                    case DECLARED -> facts.books().isDeclaredEarlierRefund(facts.refund());
+                    case HAS_PROVIDER_FIELDS -> refund.hasProviderFields();
+                    case REPLACES_ITEM -> refund.replacesItem();
+                    case REJECTED_FOR_CHANGED_BALANCE ->
+                        refund.isRejected()
+                                && RejectionCode.BALANCE_CHANGED.word().equals(refund.failureCode());
+                    case CLOSED_AS_ALREADY_PAID ->
+                        TransitionCause.ALREADY_PAID.word().equals(refund.failureCode());
+                    case CLOSED_BY_CHARGEBACK ->
+                        TransitionCause.DISPUTE_LOST.word().equals(refund.failureCode());
+                    case MAY_BE_PAID_BY_UNSEEN_MONEY -> facts.mayBePaidByUnseenMoney();
+                })
+                .collect(Collectors.toSet());
+    }
+
+    private static boolean isHandledWith(BatchesRecord batch, Refund refund) {
+        return batch.getHandledUntil() != null
+                && !batch.getHandledUntil().isBefore(Objects.requireNonNull(refund.closedAt()));
+    }
+
+    /** A batch's refund has no inbox item, so only its key shows that a later file has retried it. */
+    private static SituationFacts.@Nullable Replacement replacement(
+            CompleteBooks books, Refund refund, @Nullable Long madeFromIt) {
+        String successor = UnpaidItems.successorOf(refund.operationKey());
+        return books.refunds().stream()
+                .filter(other -> refund.state().isClosed() && refund.state() != RefundState.SUCCEEDED)
+                .filter(other -> madeFromIt != null
+                        ? other.id() == madeFromIt
+                        : refund.batchId() != null && other.operationKey().equals(successor))
+                .findAny()
+                .map(other -> new SituationFacts.Replacement(other.operationKey(), paidBy(books, other)))
+                .orElse(null);
+    }
+
+    private static @Nullable Money paidBy(CompleteBooks books, PaymentBooks.Refund refund) {
+        PaymentBooks.RecordedPayout payout = refund.recordedPayout();
+        boolean isInDoubt = books.closedRefundMismatch(refund) != null
+                || books.unreversedOutflowsOf(refund).stream().anyMatch(Outflow::mayHaveBeenReturned);
+        return payout == null || refund.state() != RefundState.SUCCEEDED || isInDoubt ? null : payout.moved();
+    }
+}

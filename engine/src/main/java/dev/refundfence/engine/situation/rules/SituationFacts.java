@@ -1,0 +1,171 @@
+package dev.refundfence.engine.situation.rules;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.core.NextAction;
+import dev.refundfence.engine.books.rules.Outflow;
+import dev.refundfence.engine.books.rules.PaymentBooks;
+import dev.refundfence.engine.refund.rules.Observation;
+import dev.refundfence.engine.refund.rules.RefundFacts;
+import dev.refundfence.engine.review.rules.ReviewState;
+import dev.refundfence.engine.types.CaseReason;
+import dev.refundfence.engine.types.HoldReason;
+import dev.refundfence.engine.types.OutflowKind;
+import dev.refundfence.engine.types.WaitsFor;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.ReviewReason;
+import dev.refundfence.provider.StopReason;
+import dev.refundfence.refund.RefundState;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a refund's {@link Situation} follows from.
+ *
+ * @param recorded the amount that is recorded as paid, or else the requested amount
+ * @param calls our sends and lookups, oldest first
+ * @param reports the provider's responses, webhooks and settlement lines, oldest first
+ * @param refundable the payment's refundable balance
+ * @param replacement the newest refund that was made in this one's place; null if there is none
+ * @param waitingProposal the ID of the decision that awaits approval, even if it is outdated; null if there is none
+ */
+public record SituationFacts(
+        RefundState state,
+        Money requested,
+        Money recorded,
+        NextAction nextAction,
+        @Nullable WaitsFor waitsFor,
+        List<RefundFacts.Call> calls,
+        List<Observation> reports,
+        Set<Mark> marks,
+        Money refundable,
+        @Nullable Replacement replacement,
+        @Nullable Long waitingProposal,
+        ReviewState review) {
+
+    /** A further fact that is either true or false of a refund. */
+    public enum Mark {
+        RECOVERY_MODE,
+        SENDS_PAUSED,
+        BATCH_CANCELLED,
+        /** Its batch lists it as an unpaid line, so it has no inbox item of its own. */
+        LISTED_BY_BATCH,
+        /** Another system made it, and the caller only told us of it. */
+        DECLARED,
+        HAS_PROVIDER_FIELDS,
+        REPLACES_ITEM,
+        REJECTED_FOR_CHANGED_BALANCE,
+        CLOSED_AS_ALREADY_PAID,
+        CLOSED_BY_CHARGEBACK,
+        /** See {@link DecisionFacts#mayBePaidByUnseenMoney}. */
+        MAY_BE_PAID_BY_UNSEEN_MONEY
+    }
+
+    /** {@code paid} is null unless that refund has succeeded, and nothing contradicts its payout. */
+    public record Replacement(String operationKey, @Nullable Money paid) {}
+
+    boolean has(Mark mark) {
+        return marks.contains(mark);
+    }
+
+    boolean isInReview() {
+        return state == RefundState.MANUAL_REVIEW;
+    }
+
+    @Nullable
+    ReviewReason reviewReason() {
+        return waitsFor instanceof WaitsFor.Review(ReviewReason reason) ? reason : null;
+    }
+
+    @Nullable
+    StopReason stopReason() {
+        return waitsFor instanceof WaitsFor.Stopped(StopReason reason) ? reason : null;
+    }
+
+    @Nullable
+    HoldReason hold() {
+        return waitsFor instanceof WaitsFor.Held(HoldReason reason) ? reason : null;
+    }
+
+    boolean hasEndedUnpaid() {
+        return state == RefundState.FAILED || state == RefundState.RETURNED;
+    }
+
+    boolean needsFollowUp() {
+        return waitsFor != null && WaitsFor.followUps().contains(waitsFor);
+    }
+
+    /** The {@link #replacement}, unless this refund is still in the inbox, for example because the new one is smaller. */
+    @Nullable
+    Replacement effectiveReplacement() {
+        return needsFollowUp() ? null : replacement;
+    }
+
+    boolean waitsForFunds() {
+        return WaitsFor.isQueuedForFunds(waitsFor)
+                || reviewReason() == ReviewReason.INSUFFICIENT_BALANCE
+                || reviewReason() == ReviewReason.SELLER_BALANCE_LOW;
+    }
+
+    List<CaseReason> openCases() {
+        return review.cases().stream()
+                .filter(stored -> !stored.accepted())
+                .map(ReviewState.StoredCase::reason)
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    /** The refund's own outflows of this kind, even unverified ones, that have not failed or been dismissed. */
+    Stream<Outflow> own(OutflowKind kind) {
+        return review.outflows().stream()
+                .map(PaymentBooks.OutflowEntry::outflow)
+                .filter(own -> own.kind() == kind && own.lowersBalance());
+    }
+
+    boolean hasOwn(OutflowKind kind) {
+        return own(kind).findAny().isPresent();
+    }
+
+    boolean hasUnconfirmedTransfer() {
+        return own(OutflowKind.TRANSFER).anyMatch(transfer -> !transfer.isConfirmed());
+    }
+
+    /** The provider's refunds that it or two operators have confirmed as paid or pending, and that no later report contradicts. */
+    Stream<Outflow> confirmedPayouts() {
+        return own(OutflowKind.REFUND)
+                .filter(own -> own.isConfirmed() && !own.status().hasContradictingHint());
+    }
+
+    boolean hasCompletedPayout() {
+        return confirmedPayouts().anyMatch(own -> !own.isPending());
+    }
+
+    Money paidOrRequested() {
+        return confirmedPayouts()
+                .flatMap(own -> Stream.ofNullable(own.amount()))
+                .findFirst()
+                .orElse(recorded);
+    }
+
+    /** The payment's other refunds, chargebacks and manual payouts that were reported, and are not confirmed yet. */
+    Stream<Outflow> unconfirmedOtherMoney() {
+        return review.external().outflows().stream()
+                .map(PaymentBooks.OutflowEntry::outflow)
+                .filter(other -> !other.isConfirmed());
+    }
+
+    /** The provider's newest answer, if it says "pending". Unverified webhooks may arrive late, and failed calls say nothing new. */
+    Optional<ProviderOutcome.Pending> pendingAnswer() {
+        return reports.reversed().stream()
+                .filter(Observation::isProof)
+                .map(Observation::outcome)
+                .filter(outcome ->
+                        !(outcome instanceof ProviderOutcome.Unknown || outcome instanceof ProviderOutcome.NotSent))
+                .findFirst()
+                .filter(ProviderOutcome.Pending.class::isInstance)
+                .map(ProviderOutcome.Pending.class::cast);
+    }
+}

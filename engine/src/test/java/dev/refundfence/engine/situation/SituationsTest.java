@@ -1,0 +1,220 @@
+package dev.refundfence.engine.situation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.core.NextAction;
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.db.Scope;
+import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl;
+import dev.refundfence.engine.intake.Canceller;
+import dev.refundfence.engine.intake.RequestSource;
+import dev.refundfence.engine.intake.UnpaidItems;
+import dev.refundfence.engine.report.RefundDetails;
+import dev.refundfence.engine.report.Rejections;
+import dev.refundfence.engine.report.WorkList;
+import dev.refundfence.engine.review.ProposalDetails;
+import dev.refundfence.engine.review.ReviewFixture;
+import dev.refundfence.engine.review.Reviews.OpenReview;
+import dev.refundfence.engine.situation.rules.Action;
+import dev.refundfence.engine.situation.rules.InboxCause;
+import dev.refundfence.engine.situation.rules.MoneyStatus;
+import dev.refundfence.engine.situation.rules.NextStep;
+import dev.refundfence.engine.situation.rules.OfferedDecision;
+import dev.refundfence.engine.situation.rules.Situation;
+import dev.refundfence.engine.types.Resolution;
+import dev.refundfence.engine.types.UnpaidItem;
+import dev.refundfence.provider.ReviewReason;
+import dev.refundfence.refund.Fence;
+import dev.refundfence.refund.IntakeResult;
+import dev.refundfence.refund.RefundState;
+import dev.refundfence.refund.ValidRefundRequest;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What staff are told about refunds that they have worked on. {@code RefundPageTest} covers the words of every status. */
+@Tag("service")
+@Tag("slow")
+class SituationsTest {
+
+    @AutoClose
+    private final StoreFixture store = StoreFixture.shared();
+
+    private final ReviewFixture desk = new ReviewFixture(store);
+
+    @Test
+    void new_refund_is_offered_for_the_returned_amount_despite_an_earlier_refund() {
+        String payment = desk.paymentOf(desk.succeeded());
+        Situation returned = store.situation(store.returned(paid(store.accepted(payment))));
+
+        assertThat(returned.status()).isEqualTo(MoneyStatus.RETURNED);
+        assertThat(returned.next()).isEqualTo(NextStep.REFUND_AFTER_RETURN);
+        assertThat(returned.owed()).isEqualTo(new Money(1_500, "EUR"));
+    }
+
+    @Test
+    void later_refund_may_be_the_retry_until_operators_say_that_both_are_owed() {
+        long job = returned();
+        paid(store.accepted(desk.paymentOf(job)));
+
+        assertThat(store.situation(job).status()).isEqualTo(MoneyStatus.MAYBE_PAID_OTHERWISE);
+        assertOffersNoPayment(job);
+
+        desk.apply(desk.proposal(job, Resolution.BOTH_OWED));
+        assertThat(store.situation(job).offers(Action.NEW_REFUND)).isTrue();
+    }
+
+    @Test
+    void handled_refund_is_closed() {
+        long job = returned();
+        paid(store.accepted(desk.paymentOf(job)));
+
+        store.engine.workList.markHandled(Scope.ALL, List.of(job), "ann", "paid anew");
+
+        assertThat(store.situation(job))
+                .extracting(Situation::status, Situation::next, Situation::actions)
+                .containsExactly(MoneyStatus.HANDLED, NextStep.NONE, Set.of());
+    }
+
+    @Test
+    void replaced_refund_follows_its_replacement() {
+        long job = returned();
+        long retry = retry(job);
+        assertThat(store.situation(job).next()).isEqualTo(NextStep.SEE_NEW_REFUND);
+        assertOffersNoPayment(job);
+
+        paid(retry);
+        assertThat(store.situation(job).status()).isEqualTo(MoneyStatus.REFUNDED_ANEW);
+
+        store.returned(retry);
+        assertThat(store.situation(job).status()).isEqualTo(MoneyStatus.REPLACED);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"nothing", "rejection", "retry"})
+    void manual_payout_is_listed_once_and_its_confirmation_closes_the_refund(String meanwhile) {
+        long job = returned();
+        long proposal = desk.waiting(desk.proposal(job, Resolution.PAID_ANOTHER_WAY));
+        switch (meanwhile) {
+            case "rejection" -> store.resolutions.reject(Scope.ALL, proposal, "no ticket", "bob");
+            case "retry" -> retry(job);
+            default -> assertThat(store.situation(job).next()).isEqualTo(NextStep.APPROVE_DECISION);
+        }
+        assertThat(store.situation(job).status()).isEqualTo(MoneyStatus.TRANSFER_UNCONFIRMED);
+        assertThat(store.situation(job).next()).isIn(NextStep.APPROVE_DECISION, NextStep.SETTLE_PAYOUT);
+        assertOffersNoPayment(job);
+        assertThat(inbox()).hasSize(1);
+
+        long payout = store.reviewState(job).outflows().getLast().id();
+        desk.apply(desk.proposal(desk.paymentOf(job), Resolution.CONFIRM_OUTFLOW, ProposalDetails.ofOutflow(payout)));
+
+        assertThat(store.situation(job))
+                .extracting(Situation::status, Situation::next)
+                .containsExactly(MoneyStatus.TRANSFERRED, NextStep.NONE);
+        assertThat(store.rows.job(job).getState()).isEqualTo(RefundState.PAID_ANOTHER_WAY);
+        assertThat(desk.reasons()).isEmpty();
+        assertThat(inbox()).isEmpty();
+    }
+
+    @Test
+    void proposer_learns_why_each_decision_was_rejected() {
+        long job = returned();
+        store.resolutions.reject(
+                Scope.ALL, desk.waiting(desk.proposal(job, Resolution.PAID_ANOTHER_WAY)), "no ticket", "bob");
+        long payout = store.reviewState(job).outflows().getLast().id();
+        long dismissal = desk.waiting(
+                desk.proposal(desk.paymentOf(job), Resolution.DISMISS_OUTFLOW, ProposalDetails.ofOutflow(payout)));
+        assertThat(inbox())
+                .extracting(OpenReview::cause, OpenReview::amountMinor)
+                .containsExactly(tuple("proposed", 1_500L));
+        store.resolutions.reject(Scope.ALL, dismissal, "it was sent", "cleo");
+
+        assertThat(store.engine.rejections.ofProposer(Scope.ALL, "Ann", Instant.EPOCH))
+                .extracting(Rejections.Rejected::rejectedBy, Rejections.Rejected::rejection)
+                .containsExactly(tuple("cleo", "it was sent"), tuple("bob", "no ticket"));
+        assertThat(store.engine.rejections.ofProposer(Scope.ALL, "bob", Instant.EPOCH))
+                .isEmpty();
+        assertThat(store.engine.rejections.ofProposer(Scope.of(Set.of("outlet")), "ann", Instant.EPOCH))
+                .isEmpty();
+        assertThat(store.engine.refundQueries.details(store.rows.key(job)).resolutions())
+                .extracting(RefundDetails.ResolutionRow::rejection)
+                .containsExactly("no ticket");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, false, 0", "false, true, 0", "true, false, 0", "true, true, 1"})
+    void operators_cancel_closes_the_refund_unless_an_item_is_still_owed(
+            boolean isMadeFromItem, boolean keepsItem, int entries) {
+        long job = isMadeFromItem ? returned() : desk.succeeded();
+        ValidRefundRequest request = StoreFixture.request(desk.paymentOf(job), 1_500);
+        UnpaidItem item =
+                isMadeFromItem ? new UnpaidItem.OfKey(store.rows.key(job).operationKey()) : null;
+        store.engine.refunds.request(request, new RequestSource.Operator("ann", item, true));
+
+        store.engine.refunds.cancel(request.key(), new Canceller.Operator("ann", "took a voucher", keepsItem));
+
+        assertThat(store.engine.situations.find(Scope.ALL, request.key()).status())
+                .isEqualTo(MoneyStatus.CANCELLED);
+        assertThat(inbox()).hasSize(entries);
+    }
+
+    @Test
+    void unclear_decline_is_only_a_delay() {
+        Fence send = store.rejected();
+        store.writes.forceReview(send, ReviewReason.DECLINE_UNCLEAR);
+
+        Situation situation = store.situation(send.jobId());
+        assertThat(situation.cause()).isEqualTo(new InboxCause.Review(ReviewReason.DECLINE_UNCLEAR));
+        assertThat(situation.status()).isEqualTo(MoneyStatus.IN_REVIEW_UNPAID);
+        assertThat(situation.warning()).isNull();
+    }
+
+    @Test
+    void recovery_mode_offers_nothing_that_it_would_reject() {
+        List<Long> jobs = List.of(store.accepted(), desk.inReview(), returned());
+
+        store.engine.recovery.start(new ProviderControl.AuditInfo("ann", "restored"));
+
+        assertThat(store.situation(jobs.getFirst()).status()).isEqualTo(MoneyStatus.RECOVERY_MODE);
+        assertThat(jobs.stream().map(store::situation)).allSatisfy(situation -> {
+            assertThat(situation.next()).isEqualTo(NextStep.END_RECOVERY_MODE);
+            assertThat(situation.actions()).isSubsetOf(Action.MARK_HANDLED);
+            assertThat(situation.decisions()).isEmpty();
+        });
+    }
+
+    private long returned() {
+        return store.returned(desk.succeeded());
+    }
+
+    private long paid(long job) {
+        Fence send = store.claimed(job);
+        store.callAndWrite(send, NextAction.SEND, StoreFixture.succeeded(send));
+        return job;
+    }
+
+    private long retry(long job) {
+        String key = UnpaidItems.successorOf(store.rows.key(job).operationKey().value());
+        return ((IntakeResult.Accepted) store.refundIntake.accept(
+                        StoreFixture.request(key, desk.paymentOf(job), new Money(1_500, "EUR"))))
+                .refund()
+                .jobId();
+    }
+
+    private void assertOffersNoPayment(long job) {
+        assertThat(store.situation(job).offers(Action.NEW_REFUND)).isFalse();
+        assertThat(store.situation(job).decisions()).noneMatch(OfferedDecision::pays);
+    }
+
+    private List<OpenReview> inbox() {
+        return store.engine.workList.page(Scope.ALL, null, WorkList.SortOrder.AGE, 0, 100);
+    }
+}
