@@ -67,7 +67,7 @@ class DecisionPagesTest {
                 .contains("Possibly refunded already", "Unconfirmed, subtracted from balance")
                 .doesNotContain("failed because", TRANSFER, "Create a new refund");
         assertThat(ann.open(desk.paymentPage(refund)).text())
-                .contains("Refunded at the provider, details unknown €100.00 Refundable balance €0.00");
+                .contains("Pending or unconfirmed €100.00 Refundable balance €0.00");
     }
 
     @Test
@@ -90,7 +90,7 @@ class DecisionPagesTest {
         String key = desk.key(refund).operationKey().value();
         assertThat(ann.open("/desk/find?state=paid_another_way&sums=all").text())
                 .contains(key + " " + desk.payment(refund) + " €15.00 Refunded another way")
-                .containsPattern("in total Refunded another way €");
+                .contains("Paid for these refunds in EUR");
         assertThat(ann.open("/desk/find?state=failed").text()).doesNotContain(key + " ");
     }
 
