@@ -3,14 +3,13 @@ package dev.refundfence.app.support;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.google.gson.JsonParser;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.BrowserType;
-import com.microsoft.playwright.CDPSession;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Playwright;
+import com.microsoft.playwright.Route;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.ColorScheme;
@@ -247,22 +246,25 @@ public final class DeskBrowser implements AutoCloseable {
         return pressEnterOn(target);
     }
 
-    /** Double-clicks the button, and waits for the next page. Responses are delayed, so that the browser really submits the form twice. */
+    /**
+     * Double-clicks the button, and waits for the next page. As on a slow network, the server gets both submissions, and the browser abandons
+     * the first before its answer arrives.
+     */
     public DeskBrowser doubleClick(String button) {
-        CDPSession network = page.context().newCDPSession(page);
-        network.send("Network.enable");
-        network.send(
-                "Network.emulateNetworkConditions",
-                JsonParser.parseString("{offline: false, latency: 1000, downloadThroughput: -1, uploadThroughput: -1}")
-                        .getAsJsonObject());
         AtomicInteger submissions = new AtomicInteger();
         AtomicBoolean loaded = new AtomicBoolean();
-        page.onRequest(request -> submissions.addAndGet(request.method().equals("POST") ? 1 : 0));
+        page.route("**/desk/**", route -> {
+            if (route.request().method().equals("POST") && submissions.incrementAndGet() == 1) {
+                route.fetch(new Route.FetchOptions().setMaxRedirects(0));
+            } else {
+                route.resume();
+            }
+        });
         page.onLoad(any -> loaded.set(true));
         page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName(button))
                 .dblclick(new Locator.DblclickOptions().setDelay(80));
         page.waitForCondition(loaded::get);
-        network.detach();
+        page.unrouteAll();
         assertThat(submissions).hasValue(2);
         return this;
     }

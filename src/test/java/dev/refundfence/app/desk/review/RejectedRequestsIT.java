@@ -54,7 +54,7 @@ class RejectedRequestsIT {
         ann.follow("rma-8841").assertAccessible();
         ann.toggle("rma-8841").type("Reason", "took a voucher").doubleClick("Dismiss");
         assertThat(ann.text()).contains("1 request was dismissed");
-        assertThat(ann.page.reload().text()).doesNotContain("was dismissed");
+        assertThat(ann.page.reload().text()).doesNotContain("was dismissed", "already been dismissed");
         assertThat(ann.open("/desk").text()).doesNotContain("rma-8841");
         assertThat(ann.open("/desk/audit?action=dismiss_request").text()).contains("rma-8841", "took a voucher");
         assertThat(scene.shop.refunds().request(request))

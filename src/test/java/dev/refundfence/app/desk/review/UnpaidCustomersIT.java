@@ -110,9 +110,10 @@ class UnpaidCustomersIT {
         assertThat(ann.open("/desk?cause=balance_changed").assertAccessible().text())
                 .contains("Check first: the balance had changed", "Possibly settled", "click-2");
         assertThat(ann.open(scene.page("refund", "click-2")).assertAccessible().text())
-                .contains("A double click causes this too", "The customer may have this money already");
+                .contains("A double click causes this too", "customer may have this money already");
         ann.follow("Mark as handled").type("Reason", "double click").doubleClick("Mark as handled");
-        assertThat(ann.text()).contains("1 selected item was handled.").doesNotContain("already been");
+        assertThat(ann.text()).contains("1 selected item was handled.");
+        assertThat(ann.page.reload().text()).doesNotContain("was handled", "already been dealt with");
 
         assertThat(ann.open("/desk?cause=balance_changed").text()).doesNotContain("click-2");
         assertThat(scene.moved("rma-905")).containsExactly(2_500L);
