@@ -91,7 +91,11 @@ public record Movements(Transactions transactions, List<String> metadataFields) 
         }
     }
 
-    /** @param next the cursor of the next page; null if this is the last. A short or empty page can have one */
+    /**
+     * A page of matches.
+     *
+     * @param next the cursor of the next page; null if this is the last. A short or empty page can have one
+     */
     public record Page(List<MovementEntry> items, @Nullable PageCursor next) {}
 
     /** At most {@code limit} matches. {@code after} is null for the first page. */

@@ -35,7 +35,7 @@ record AbsentRefunds(Transactions transactions, Content account) {
     // How many movements one query checks, so that it ends long before the socket's timeout.
     private static final int MOVEMENTS_PER_QUERY = 10_000;
 
-    /** @param isReturn true if the files lack the refund's return; false if they lack the refund itself */
+    /** {@code isReturn} is true if the files lack the refund's return, and false if they lack the refund itself. */
     record Absent(String providerRefundId, InBooks inBooks, boolean isReturn, Instant occurredAt) {}
 
     /** Passes on what is absent and occurred in this period (inclusive), oldest first. {@code action} runs outside transactions. */

@@ -8,6 +8,7 @@ import static dev.refundfence.engine.batch.BatchFixture.BOB;
 import static dev.refundfence.engine.batch.BatchFixture.carrying;
 import static dev.refundfence.engine.batch.BatchFixture.key;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.core.Sha256;
@@ -18,12 +19,16 @@ import dev.refundfence.engine.batch.FoundLine.Status;
 import dev.refundfence.engine.books.Payment;
 import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.report.AuditLog;
+import dev.refundfence.engine.report.MovementEntry;
+import dev.refundfence.engine.report.Movements;
 import dev.refundfence.engine.report.PersonalDataEraser;
 import dev.refundfence.engine.report.PersonalDataEraser.ErasureResult;
+import dev.refundfence.engine.report.RefundFilter;
 import dev.refundfence.refund.RefundState;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
@@ -84,6 +89,28 @@ class LineSearchTest {
         assertThat(search.origins(Scope.ALL, List.of(key("k-1"), key("unknown")))
                         .values())
                 .containsExactly(new LineSearch.Origin(new Position(id, 1), "#1001 · Jane.Doe@example.com"));
+    }
+
+    @Test
+    void movement_of_a_line_has_its_order_number_until_that_is_erased() {
+        long id = started(JANE);
+        fixture.runAndSend();
+        var ofBatch = new RefundFilter(
+                null, Set.of(), null, null, null, null, null, new RefundFilter.Ids(null, null, null, id));
+        Supplier<List<MovementEntry>> listed = () -> fixture.store
+                .engine
+                .movements
+                .page(Scope.ALL, ofBatch, Movements.Order.OLDEST_FIRST, null, 10)
+                .items();
+        assertThat(listed.get())
+                .extracting(MovementEntry::batchId, MovementEntry::orderNumber, MovementEntry::amountMinor)
+                .containsExactly(tuple(id, "#1001", 1_500L));
+
+        assertThat(erase("order-1")).isInstanceOf(ErasureResult.Erased.class);
+
+        assertThat(listed.get())
+                .extracting(MovementEntry::batchId, MovementEntry::orderNumber, MovementEntry::amountMinor)
+                .containsExactly(tuple(id, "order-1", 1_500L));
     }
 
     @Test

@@ -18,12 +18,14 @@ import dev.refundfence.engine.report.RefundFilter;
 import dev.refundfence.engine.review.PaidAnotherWayTest;
 import dev.refundfence.engine.review.ReviewFixture;
 import dev.refundfence.engine.review.rules.Proposal.Details;
+import dev.refundfence.engine.settlement.SettlementFile;
 import dev.refundfence.engine.types.MovementKind;
 import dev.refundfence.engine.types.OutflowState;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.ReportedRefund.Status;
+import dev.refundfence.provider.SettlementLine;
 import dev.refundfence.refund.RefundState;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -163,6 +165,43 @@ class MovementsTest {
         });
 
         assertThat(read.join()).map(MovementEntry::amountMinor).containsExactly(1L, 1_500L);
+    }
+
+    @Test
+    void return_that_a_settlement_file_reveals_occurred_at_the_time_in_the_file() {
+        String payment = store.payment();
+        Reports.prove(
+                store,
+                new ReportedRefund(
+                        "re-" + payment,
+                        List.of("debit-" + payment),
+                        new Money(700, "EUR"),
+                        Status.SUCCEEDED,
+                        LOST_AT.minusSeconds(60)));
+        var files = store.engine.settlementFiles;
+        long file = files.beginUpload(
+                        new SettlementFile.Content(
+                                StoreFixture.LEDGER, StoreFixture.ACCOUNT, "", "plain", "", 1, null, null, null, null),
+                        "ann")
+                .id();
+        files.addLines(
+                file,
+                0,
+                List.of(new SettlementLine(
+                        1,
+                        null,
+                        "re-" + payment,
+                        new Money(700, "EUR"),
+                        SettlementLine.Status.RETURNED,
+                        List.of(),
+                        "",
+                        false,
+                        LOST_AT)));
+        files.markStored(file);
+
+        report(payment, 700, Status.FAILED);
+
+        assertThat(all()).map(MovementEntry::occurredAt).containsExactly(LOST_AT.minusSeconds(60), LOST_AT);
     }
 
     private List<MovementEntry> all() {

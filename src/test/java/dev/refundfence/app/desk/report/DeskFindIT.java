@@ -184,6 +184,16 @@ class DeskFindIT {
                 .endsWith(",'=cmd|' /C calc'!A0");
         assertThat(viewer.open("/desk/audit?who=viewer&action=export").text())
                 .contains("refunds?", "when=given_back", "from=" + day);
+
+        assertThat(viewer.open("/desk")
+                        .follow("Movements")
+                        .follow("Yesterday")
+                        .select("Shop", CALLER)
+                        .press("Filter")
+                        .assertAccessible()
+                        .text())
+                .contains("Refunded in EUR €1,351.27");
+        assertThat(viewer.download("Export CSV")).hasSize(6);
     }
 
     @Test
