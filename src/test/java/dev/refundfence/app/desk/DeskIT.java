@@ -87,7 +87,7 @@ class DeskIT {
                         .type("Reason for rejecting", "Stripe names another refund")
                         .press("Reject")
                         .text())
-                .contains("Decision rejected", "which was rejected");
+                .contains("Decision rejected", "rejected “Mark as refunded”. Stripe names another refund");
         scene.rightAmount("desk-paid");
         decide(bob, "Check with the provider again", SAVE);
         scene.shop.awaitState("desk-paid", "succeeded");
@@ -126,7 +126,7 @@ class DeskIT {
                         "Possibly refunded already",
                         "for the refund desk-anew €8.00",
                         "Unavailable options Refund by manual payout");
-        decide(ann, "Not a duplicate: both are owed", SAVE);
+        decide(ann, "Still owed", SAVE);
         bob.open(scene.page("refund", "desk-both")).press("Approve: confirm that €15.00 is still owed");
         ann.open(scene.page("refund", "desk-both")).unfold("Record a manual payout");
         decide(ann, "Refund by manual payout", SAVE);
@@ -264,7 +264,7 @@ class DeskIT {
                 "return-40212",
                 () -> ann.open("/desk?cause=not_paid_after_all").text().contains("return-40212"));
         assertThat(ann.follow("return-40212")
-                        .follow("Resolve this")
+                        .follow("Continue on the payment page")
                         .assertAccessible()
                         .text())
                 .contains("Recorded as refunded, but now unconfirmed: €15.00", "Not subtracted from balance");

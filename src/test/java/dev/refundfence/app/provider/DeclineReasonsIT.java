@@ -41,18 +41,15 @@ class DeclineReasonsIT {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-        refunded | Already fully refunded, no balance available for new requested refund | failed charge_already_refunded
-        reworded | <b>Nothing</b> remains                                                | manual_review decline_unclear
+        refunded | Already fully refunded, no balance available for new requested refund | failed charge_already_refunded | Possibly refunded already
+        reworded | <b>Nothing</b> remains                                                | manual_review decline_unclear  | is delayed
         """)
     void manual_payout_is_blocked_if_adyen_may_have_refunded_the_customer_already(
-            String name, String reason, String state) {
+            String name, String reason, String state, String told) {
         PaymentScene scene = rejectedByAdyen(name, reason);
         scene.backdateCalls("2 HOUR");
 
-        assertThat(scene.page(desk))
-                .doesNotContain("failed because", TRANSFER)
-                .contains(reason, "Check first:")
-                .containsPattern("Possibly refunded already|The customer may have this money already");
+        assertThat(scene.page(desk)).doesNotContain("failed because", TRANSFER).contains(reason, told);
         assertThat(OPERATORS.propose(CALLER, name, "paid_another_way", "").text("code"))
                 .isEqualTo("may_be_paid");
         assertThat(OPERATORS.get("/refunds/" + CALLER + "/" + name).body().findValuesAsString("reason"))

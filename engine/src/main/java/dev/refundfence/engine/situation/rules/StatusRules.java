@@ -191,12 +191,18 @@ record StatusRules(SituationFacts facts) {
 
     /** False only if it is certain that the provider has carried out no send, and has reported no refund. */
     private boolean mayBePaid() {
-        return facts.hasOwn(OutflowKind.REFUND)
+        if (facts.hasOwn(OutflowKind.REFUND)
                 || (!facts.isInReview() && facts.nextAction() == NextAction.RECONCILE)
                 || facts.reviewReason() == ReviewReason.DATA_LOSS
-                || facts.reviewReason() == ReviewReason.OUTCOME_UNKNOWN
-                || sends().anyMatch(send -> !send.isDeclined())
-                || facts.reports().stream().anyMatch(seen -> MAY_HAVE_PAID.contains(OutcomeKind.of(seen.outcome())));
+                || facts.reviewReason() == ReviewReason.OUTCOME_UNKNOWN) {
+            return true;
+        }
+        // A refund can be cancelled only if it is proven unpaid. For example, Adyen accepts it, and then declines it in
+        // a webhook.
+        return !facts.review().canCancel()
+                && (sends().anyMatch(send -> !send.isDeclined())
+                        || facts.reports().stream()
+                                .anyMatch(seen -> MAY_HAVE_PAID.contains(OutcomeKind.of(seen.outcome()))));
     }
 
     private Stream<RefundFacts.Call> sends() {
