@@ -331,7 +331,7 @@ public class FindController {
                     movement.caller(),
                     movement.operationKey(),
                     movement.paymentId(),
-                    refund == null ? movement.kind().word() : refund.state(),
+                    refund == null ? movement.kind().word() : refund.state().word(),
                     refund == null
                             ? amount
                             : CsvExports.amount(
