@@ -1,5 +1,7 @@
 package dev.refundfence.app.operator;
 
+import com.fasterxml.jackson.annotation.JsonValue;
+import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.engine.Refunds;
 import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.intake.RequestSource;
@@ -20,6 +22,8 @@ import org.springframework.stereotype.Component;
  */
 @Component
 public final class RefundRequestService {
+    private static final String KEY_CONFLICT = "operation_key_conflict";
+
     private final Refunds refunds;
 
     RefundRequestService(Refunds refunds) {
@@ -52,11 +56,29 @@ public final class RefundRequestService {
     public record RequestResult(
             String caller,
             String operationKey,
-            String status,
+            Status status,
             boolean awaitsApproval,
             @Nullable String code,
             @Nullable String detail,
-            @Nullable Long refundableMinor) {}
+            @Nullable Long refundableMinor) {
+
+        /** Whether the key was used before, for this request or for another. */
+        public boolean wasSentBefore() {
+            return status == Status.ALREADY_ACCEPTED || KEY_CONFLICT.equals(code);
+        }
+    }
+
+    public enum Status implements LowerCaseEnum {
+        ACCEPTED,
+        ALREADY_ACCEPTED,
+        REJECTED;
+
+        @JsonValue
+        @Override
+        public String word() {
+            return LowerCaseEnum.super.word();
+        }
+    }
 
     /** Requests the refund. It waits for a second approval, unless the approval limits exempt it. */
     public RequestResult request(Scope scope, OperatorRefund refund, RequestSource.Operator operator) {
@@ -96,15 +118,15 @@ public final class RefundRequestService {
 
     private static RequestResult toRequestResult(OperatorRefund refund, IntakeResult answer) {
         return switch (answer) {
-            case IntakeResult.Accepted now -> accepted(refund, "accepted", now.refund());
-            case IntakeResult.AlreadyAccepted before -> accepted(refund, "already_accepted", before.refund());
+            case IntakeResult.Accepted now -> accepted(refund, Status.ACCEPTED, now.refund());
+            case IntakeResult.AlreadyAccepted before -> accepted(refund, Status.ALREADY_ACCEPTED, before.refund());
             case IntakeResult.Rejected rejection ->
                 rejected(refund, rejection.code().word(), rejection.message(), rejection.refundableMinor());
-            case IntakeResult.Conflict conflict -> rejected(refund, "operation_key_conflict", conflict.message(), null);
+            case IntakeResult.Conflict conflict -> rejected(refund, KEY_CONFLICT, conflict.message(), null);
         };
     }
 
-    private static RequestResult accepted(OperatorRefund refund, String status, RefundStatus stored) {
+    private static RequestResult accepted(OperatorRefund refund, Status status, RefundStatus stored) {
         boolean awaitsApproval = Reviews.HELD_APPROVAL.equals(stored.waitsFor());
         return new RequestResult(refund.caller(), refund.operationKey(), status, awaitsApproval, null, null, null);
     }
@@ -112,6 +134,6 @@ public final class RefundRequestService {
     private static RequestResult rejected(
             OperatorRefund refund, String code, String detail, @Nullable Long refundableMinor) {
         return new RequestResult(
-                refund.caller(), refund.operationKey(), "rejected", false, code, detail, refundableMinor);
+                refund.caller(), refund.operationKey(), Status.REJECTED, false, code, detail, refundableMinor);
     }
 }

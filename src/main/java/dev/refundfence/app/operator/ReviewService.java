@@ -1,5 +1,7 @@
 package dev.refundfence.app.operator;
 
+import com.fasterxml.jackson.annotation.JsonValue;
+import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.review.Resolutions;
 import dev.refundfence.engine.review.Reviews.OpenReview;
@@ -42,7 +44,19 @@ public final class ReviewService {
     }
 
     /** A decision's ID and its status: {@code applied}, {@code awaiting_approval} or {@code rejected}. */
-    public record Outcome(long id, String status) {}
+    public record Outcome(long id, Status status) {}
+
+    public enum Status implements LowerCaseEnum {
+        APPLIED,
+        AWAITING_APPROVAL,
+        REJECTED;
+
+        @JsonValue
+        @Override
+        public String word() {
+            return LowerCaseEnum.super.word();
+        }
+    }
 
     public ReviewState reviewStateOrThrow(Scope scope, Subject subject) {
         ReviewState state = resolutions.reviewState(scope, subject);
@@ -74,12 +88,12 @@ public final class ReviewService {
     /** Converts and logs the engine's result. Throws a {@link ProblemException} for a rejection. */
     private static Outcome outcomeOrThrow(ResolutionResult answer) {
         Outcome outcome = switch (answer) {
-            case ResolutionResult.Applied applied -> new Outcome(applied.id(), "applied");
-            case ResolutionResult.AwaitingApproval(long id) -> new Outcome(id, "awaiting_approval");
-            case ResolutionResult.ProposalRejected(long id) -> new Outcome(id, "rejected");
+            case ResolutionResult.Applied applied -> new Outcome(applied.id(), Status.APPLIED);
+            case ResolutionResult.AwaitingApproval(long id) -> new Outcome(id, Status.AWAITING_APPROVAL);
+            case ResolutionResult.ProposalRejected(long id) -> new Outcome(id, Status.REJECTED);
             case ResolutionResult.Rejected rejected -> throw toProblem(rejected);
         };
-        LOG.info("Resolution {}: {}", outcome.id(), outcome.status());
+        LOG.info("Resolution {}: {}", outcome.id(), outcome.status().word());
         return outcome;
     }
 

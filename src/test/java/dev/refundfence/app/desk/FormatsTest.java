@@ -100,7 +100,7 @@ class FormatsTest {
     void long_list_is_truncated_with_notice() {
         var row = new BulkForms.Row("1", "key", "", "\"".repeat(1_000), null, Instant.EPOCH);
 
-        var bulk = new BulkForms.BulkForm("decide", Collections.nCopies(40, row), List.of());
+        var bulk = new BulkForms.BulkForm(BulkForms.Kind.DECIDE, Collections.nCopies(40, row), List.of());
 
         assertThat(bulk.rows()).hasSizeBetween(10, 150_000 / 6_000);
         assertThat(bulk.isFull()).isTrue();

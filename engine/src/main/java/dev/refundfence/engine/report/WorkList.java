@@ -1,7 +1,6 @@
 package dev.refundfence.engine.report;
 
 import static dev.refundfence.engine.db.Filters.equalIfGiven;
-import static dev.refundfence.engine.schema.Tables.PAYMENTS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.engine.db.OperatorActions;
@@ -10,7 +9,6 @@ import dev.refundfence.engine.db.OperatorActions.Kind;
 import dev.refundfence.engine.db.PageCursor;
 import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.db.Transactions;
-import dev.refundfence.engine.intake.UnpaidItems;
 import dev.refundfence.engine.refund.Jobs;
 import dev.refundfence.engine.refund.Refund;
 import dev.refundfence.engine.refund.UnclaimedRefund;
@@ -21,12 +19,10 @@ import dev.refundfence.engine.types.HoldReason;
 import dev.refundfence.engine.types.WaitsFor;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
-import dev.refundfence.refund.RefundState;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.jooq.Field;
 import org.jooq.OrderField;
 import org.jooq.Record1;
@@ -123,30 +119,6 @@ public record WorkList(Transactions transactions) {
                 .orderBy(SINCE, ID)
                 .limit(limit)
                 .fetchInto(OpenReview.class));
-    }
-
-    /** The IDs of those of these entries that are failed or returned refunds, and {@linkplain UnpaidItems#isPossiblySettled possibly settled}. */
-    public Set<Long> possiblySettled(List<OpenReview> entries) {
-        List<Long> ids = entries.stream()
-                .filter(entry -> OpenReview.FOLLOW_UPS.contains(entry.reason()))
-                .map(OpenReview::id)
-                .toList();
-        if (ids.isEmpty()) {
-            return Set.of();
-        }
-        return transactions.read(tx -> tx
-                .select(REFUND_JOBS.ID)
-                .select(PAYMENTS.fields())
-                .from(REFUND_JOBS)
-                .straightJoin(PAYMENTS)
-                .on(PAYMENTS.CALLER.eq(REFUND_JOBS.CALLER), PAYMENTS.PAYMENT_ID.eq(REFUND_JOBS.PAYMENT_ID))
-                // A refund that was paid another way is listed for the part that the other money does not cover.
-                .where(REFUND_JOBS.ID.in(ids), REFUND_JOBS.STATE.ne(RefundState.PAID_ANOTHER_WAY))
-                .fetch()
-                .stream()
-                .filter(row -> UnpaidItems.isPossiblySettled(row.into(PAYMENTS)))
-                .map(row -> row.get(REFUND_JOBS.ID))
-                .collect(Collectors.toSet()));
     }
 
     public List<Total> totals(Scope scope) {

@@ -21,7 +21,9 @@ import dev.refundfence.engine.review.Orphans.Orphan;
 import dev.refundfence.engine.review.rules.Subject;
 import dev.refundfence.engine.types.CaseReason;
 import dev.refundfence.engine.types.HoldReason;
+import dev.refundfence.engine.types.MoneyEffect;
 import dev.refundfence.engine.types.ProposalStatus;
+import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.engine.types.WaitsFor;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.refund.RefundState;
@@ -270,9 +272,9 @@ public final class Reviews {
             @Nullable String operationKey,
             String paymentId,
             String provider,
-            String resolution,
+            Resolution resolution,
             String effect,
-            @Nullable String effectKind,
+            @Nullable MoneyEffect effectKind,
             @Nullable Long effectMinor,
             @Nullable String effectCurrency,
             @Nullable String providerRefundId,
@@ -280,7 +282,7 @@ public final class Reviews {
             String reason,
             String proposedBy,
             Instant proposedAt,
-            String status) {}
+            ProposalStatus status) {}
 
     /** The proposals with these ids, waiting or not, the oldest first. */
     public List<ProposalSummary> proposals(Scope scope, List<Long> ids) {

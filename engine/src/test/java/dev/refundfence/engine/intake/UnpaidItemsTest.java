@@ -29,7 +29,6 @@ import dev.refundfence.refund.ValidRefundRequest;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -414,10 +413,15 @@ class UnpaidItemsTest {
 
     private List<String> refunds() {
         List<OpenReview> entries = workList.page(Scope.ALL, null, WorkList.SortOrder.AGE, 0, 10);
-        Set<Long> possiblySettled = workList.possiblySettled(entries);
+
         return entries.stream()
                 .map(it -> it.operationKey() + " " + it.cause()
-                        + (possiblySettled.contains(it.id()) ? ", possibly settled" : ""))
+                        + (store.engine
+                                        .situations
+                                        .find(Scope.ALL, it.refundKey())
+                                        .isPossiblySettled()
+                                ? ", possibly settled"
+                                : ""))
                 .toList();
     }
 }

@@ -24,8 +24,10 @@ import dev.refundfence.engine.review.Reviews.OpenReview;
 import dev.refundfence.engine.review.rules.Proposal.Details;
 import dev.refundfence.engine.review.rules.ResolutionResult.Obstacle;
 import dev.refundfence.engine.review.rules.Subject;
+import dev.refundfence.engine.types.MoneyEffect;
 import dev.refundfence.engine.types.ProposalStatus;
 import dev.refundfence.engine.types.ReportSource;
+import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderOutcome.Succeeded;
 import dev.refundfence.provider.Response;
@@ -139,9 +141,9 @@ class ReviewsTest {
                         null,
                         payment,
                         "ledger",
-                        "dismiss_outflow",
+                        Resolution.DISMISS_OUTFLOW,
                         "dismiss 102.00 EUR",
-                        "dismiss",
+                        MoneyEffect.DISMISS,
                         10_200L,
                         "EUR",
                         null,
@@ -149,7 +151,7 @@ class ReviewsTest {
                         "seen there",
                         "ann",
                         Instant.EPOCH,
-                        ProposalStatus.WAITING.word()));
+                        ProposalStatus.WAITING));
     }
 
     @Test

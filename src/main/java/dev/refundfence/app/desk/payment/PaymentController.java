@@ -136,7 +136,12 @@ class PaymentController {
                             payment,
                             form.toResolutionBody(currency).requireKnownCaller(callers),
                             user.name());
-            LOG.info("Resolution {} about payment {}/{}: {}", outcome.id(), caller, id, outcome.status());
+            LOG.info(
+                    "Resolution {} about payment {}/{}: {}",
+                    outcome.id(),
+                    caller,
+                    id,
+                    outcome.status().word());
             DecisionForm.flashSaved(redirect, outcome);
             return new ModelAndView("redirect:" + user.paymentLink(caller, id));
         } catch (ProblemException rejected) {

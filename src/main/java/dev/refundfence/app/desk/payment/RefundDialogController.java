@@ -104,7 +104,7 @@ class RefundDialogController {
                 user.scope(),
                 new OperatorRefund(caller, key, id, minor, currency, null, false, seen, null),
                 RequestSource.operator(user.name()));
-        if (wasSentBefore(result)) {
+        if (result.wasSentBefore()) {
             return new ModelAndView(redirectToEarlierRefund(result, user, redirect));
         }
         var source = (ItemsToRefund.Item) page.getModel().get("item");
@@ -112,7 +112,7 @@ class RefundDialogController {
             // The page says that the item has left the inbox.
             return page;
         }
-        if (result.status().equals("rejected")) {
+        if (result.status() == RefundRequestService.Status.REJECTED) {
             return askForAmountAgain(page, amount, Message.of(result, new Money(minor, currency), user));
         }
         String replaced = source != null && minor >= source.owedMinor() ? item : "";
@@ -153,7 +153,7 @@ class RefundDialogController {
         // A dry run first, because a stored rejection would show as a failed refund beside the one of the first tab.
         RequestResult result =
                 service.preview(user.scope(), refund, new RequestSource.Operator(user.name(), madeFrom, false));
-        if (result.status().equals("accepted")) {
+        if (result.status() == RefundRequestService.Status.ACCEPTED) {
             // The balance alone would miss a waiting 20.00 that was withdrawn and made anew in another tab.
             if (!newestOtherRefund(user.scope(), new Caller(shown.caller()), shown.id(), shown.key())
                     .equals(shown.newest())) {
@@ -163,10 +163,10 @@ class RefundDialogController {
             result = service.request(
                     user.scope(), refund, new RequestSource.Operator(user.name(), madeFrom, !shown.alone()));
         }
-        if (wasSentBefore(result)) {
+        if (result.wasSentBefore()) {
             return redirectToEarlierRefund(result, user, redirect);
         }
-        if (result.status().equals("rejected")) {
+        if (result.status() == RefundRequestService.Status.REJECTED) {
             redirect.addFlashAttribute(
                     Notice.ATTRIBUTE,
                     Notice.rejection(Message.of(result, new Money(shown.minor(), shown.currency()), user)));
@@ -183,10 +183,6 @@ class RefundDialogController {
                 .filter(key -> !key.equals(ownKey))
                 .findFirst()
                 .orElse("");
-    }
-
-    private static boolean wasSentBefore(RequestResult result) {
-        return result.status().equals("already_accepted") || "operation_key_conflict".equals(result.code());
     }
 
     private static String redirectToEarlierRefund(RequestResult result, CurrentUser user, RedirectAttributes redirect) {

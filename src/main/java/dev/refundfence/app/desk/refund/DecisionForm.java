@@ -146,7 +146,8 @@ public record DecisionForm(
 
     public static void flashSaved(RedirectAttributes redirect, ReviewService.Outcome outcome) {
         Notice.flashSuccess(
-                redirect, outcome.status().equals("applied") ? message("decide.applied") : message("decide.saved"));
+                redirect,
+                outcome.status() == ReviewService.Status.APPLIED ? message("decide.applied") : message("decide.saved"));
     }
 
     public static ModelAndView withRejection(ModelAndView page, ProblemException rejected, CurrentUser user) {

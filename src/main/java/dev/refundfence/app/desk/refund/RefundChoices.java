@@ -16,7 +16,6 @@ import dev.refundfence.engine.situation.rules.Situation;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.ReviewReason;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -66,17 +65,5 @@ public record RefundChoices(Situation situation, Map<Message, List<Resolution>> 
         return offered().isEmpty()
                 || (situation.cause() instanceof InboxCause.Review(ReviewReason reason)
                         && situation.blocked().stream().map(Choice::resolution).anyMatch(Answers.to(reason)::contains));
-    }
-
-    /** The decisions that answer the question in this reason's message {@code advice.*}. */
-    public static List<Resolution> answersTo(ReviewReason reason) {
-        return Answers.to(reason);
-    }
-
-    /** Keeps the order within the answers, and within the other choices. */
-    public static List<Choice> answersFirst(List<Choice> choices, List<Resolution> answers) {
-        return choices.stream()
-                .sorted(Comparator.comparing((Choice choice) -> !answers.contains(choice.resolution())))
-                .toList();
     }
 }

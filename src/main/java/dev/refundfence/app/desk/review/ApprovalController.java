@@ -11,13 +11,11 @@ import dev.refundfence.app.desk.review.HeldRefunds.HeldRefund;
 import dev.refundfence.app.desk.review.HeldRefunds.ShownProposal;
 import dev.refundfence.app.operator.CallerScoped;
 import dev.refundfence.app.operator.ReviewService;
-import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.batch.LineSearch;
 import dev.refundfence.engine.report.RefundDetails.Refund;
 import dev.refundfence.engine.report.RefundQueries;
 import dev.refundfence.engine.review.Reviews;
-import dev.refundfence.engine.types.ProposalStatus;
 import dev.refundfence.http.ProblemException;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.ArrayList;
@@ -166,7 +164,7 @@ class ApprovalController {
 
     /** The engine answers a repeated approval or rejection like the first, so only the earlier status tells them apart. */
     static boolean isDecided(Reviews.ProposalSummary proposal) {
-        return switch (LowerCaseEnum.parse(ProposalStatus.class, proposal.status())) {
+        return switch (proposal.status()) {
             case WAITING, REQUESTED -> false;
             case APPLIED, REJECTED, OUTDATED -> true;
         };

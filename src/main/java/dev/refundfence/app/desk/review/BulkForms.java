@@ -5,7 +5,6 @@ import static dev.refundfence.app.desk.page.Messages.message;
 import dev.refundfence.app.desk.page.CurrentUser;
 import dev.refundfence.app.desk.page.Labels;
 import dev.refundfence.app.desk.page.RefundNames;
-import dev.refundfence.app.desk.refund.RefundChoices;
 import dev.refundfence.app.desk.refund.RefundViewModels;
 import dev.refundfence.app.operator.ReviewService;
 import dev.refundfence.core.LowerCaseEnum;
@@ -27,6 +26,10 @@ import dev.refundfence.engine.review.rules.OtherRefundTotals;
 import dev.refundfence.engine.review.rules.ReviewState;
 import dev.refundfence.engine.review.rules.ReviewState.Choice;
 import dev.refundfence.engine.review.rules.Subject;
+import dev.refundfence.engine.situation.Situations;
+import dev.refundfence.engine.situation.rules.Answers;
+import dev.refundfence.engine.situation.rules.InboxCause;
+import dev.refundfence.engine.situation.rules.Situation;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
@@ -53,8 +56,8 @@ import org.springframework.web.util.HtmlUtils;
 @Component
 public final class BulkForms {
 
-    static final String UNMATCHED_REPORTS = "orphans";
-    static final String UNDELIVERED_EVENTS = "events";
+    static final String UNMATCHED_REPORTS = Kind.ORPHANS.word();
+    static final String UNDELIVERED_EVENTS = Kind.EVENTS.word();
 
     static final int MAX_ROWS = 100;
     // The limit for the HTML of all rows together, which keeps the page under 150 KB.
@@ -62,17 +65,13 @@ public final class BulkForms {
 
     private static final int MAX_EXTERNAL_LISTED = 5;
 
-    private static final Set<String> CAUSES_WHERE_PROVIDER_MAY_HAVE_PAID = Set.of(
-            ReviewReason.AMOUNT_MISMATCH.word(),
-            ReviewReason.OUTCOME_UNKNOWN.word(),
-            ReviewReason.PENDING_TOO_LONG.word());
-
     private final WorkList workList;
     private final ReviewService service;
     private final Reviews reviews;
     private final UndeliveredEvents events;
     private final RefundViewModels views;
     private final LineSearch lines;
+    private final Situations situations;
 
     BulkForms(
             WorkList workList,
@@ -80,7 +79,9 @@ public final class BulkForms {
             Reviews reviews,
             UndeliveredEvents events,
             RefundViewModels views,
-            LineSearch lines) {
+            LineSearch lines,
+            Situations situations) {
+        this.situations = situations;
         this.lines = lines;
         this.views = views;
         this.service = service;
@@ -89,17 +90,35 @@ public final class BulkForms {
         this.events = events;
     }
 
+    /** What a form does. Those that only remove entries from the inbox are named after the entries' cause. */
+    public enum Kind implements LowerCaseEnum {
+        DECIDE,
+        APPROVE,
+        RETURNED,
+        UNPAID,
+        BALANCE_CHANGED,
+        ORPHANS,
+        EVENTS;
+
+        /** The form for the cause in a page's address. */
+        static Kind of(String cause) {
+            return Stream.of(RETURNED, UNPAID, BALANCE_CHANGED, ORPHANS, EVENTS)
+                    .filter(kind -> kind.word().equals(cause))
+                    .findAny()
+                    .orElse(OpenReview.PROPOSED.equals(cause) ? APPROVE : DECIDE);
+        }
+    }
+
     /**
      * A list of entries with checkboxes, and the decision to apply to them.
      *
-     * @param kind {@code decide}, {@code approve}, or the cause (such as {@code returned}) whose entries the form removes from the inbox
-     * @param choices the decisions that the operator can choose from; empty unless the kind is {@code decide}
+     * @param choices the decisions that the operator can choose from; empty unless the kind is {@code DECIDE}
      * @param isFull whether the list is cut off, so that more entries may wait
      */
-    public record BulkForm(String kind, List<Row> rows, List<Choice> choices, boolean isFull) {
+    public record BulkForm(Kind kind, List<Row> rows, List<Choice> choices, boolean isFull) {
 
         /** Keeps only as many of the first rows as fit into the page's size limit. */
-        public BulkForm(String kind, List<Row> rows, List<Choice> choices) {
+        public BulkForm(Kind kind, List<Row> rows, List<Choice> choices) {
             this(
                     kind,
                     rowsThatFit(rows),
@@ -120,11 +139,11 @@ public final class BulkForms {
 
         /** An approver confirms the proposer's reason. */
         public boolean needsReason() {
-            return !kind.equals("approve");
+            return kind != Kind.APPROVE;
         }
 
         public String action() {
-            return (kind.matches("decide|approve") ? "/desk/many/" : "/desk/many/clear/") + kind;
+            return (kind == Kind.DECIDE || kind == Kind.APPROVE ? "/desk/many/" : "/desk/many/clear/") + kind.word();
         }
 
         /** The sum of all rows, selected or not, for each currency. */
@@ -182,37 +201,41 @@ public final class BulkForms {
 
     /** Whether there is a form for this cause, and the user may send it. Recovery mode allows only clearing entries. */
     static boolean isAvailableTo(String cause, CurrentUser user) {
-        if (cause.equals(OpenReview.PROPOSED)) {
-            return user.canAct("approver");
-        }
-        if (OpenReview.FOLLOW_UPS.contains(cause)
-                || List.of(UNMATCHED_REPORTS, UNDELIVERED_EVENTS).contains(cause)) {
-            return user.hasRole("reviewer") || user.hasRole("approver");
-        }
-        return user.canAct("reviewer") && canBeDecidedInBulk(cause);
+        return switch (Kind.of(cause)) {
+            case APPROVE -> user.canAct("approver");
+            case DECIDE -> user.canAct("reviewer") && canBeDecidedInBulk(cause);
+            case RETURNED, UNPAID, BALANCE_CHANGED, ORPHANS, EVENTS ->
+                user.hasRole("reviewer") || user.hasRole("approver");
+        };
     }
 
     /** Builds the form for a cause. {@code batch} limits refunds in manual review to those of one batch; null for no such limit. */
     BulkForm forCause(String cause, @Nullable Long batch, CurrentUser user) {
-        if (OpenReview.FOLLOW_UPS.contains(cause)) {
-            return new BulkForm(cause, followUpRows(cause, user), List.of());
-        }
-        return switch (cause) {
-            case OpenReview.PROPOSED -> new BulkForm("approve", awaitingApprovalRows(user), List.of());
-            case UNMATCHED_REPORTS -> new BulkForm(cause, unmatchedReportRows(), List.of());
-            case UNDELIVERED_EVENTS -> new BulkForm(cause, undeliveredEventRows(user), List.of());
-            default -> decisionForm(cause, batch, user);
+        Kind kind = Kind.of(cause);
+        return switch (kind) {
+            case RETURNED, UNPAID, BALANCE_CHANGED -> new BulkForm(kind, followUpRows(cause, user), List.of());
+            case APPROVE -> new BulkForm(kind, awaitingApprovalRows(user), List.of());
+            case ORPHANS -> new BulkForm(kind, unmatchedReportRows(), List.of());
+            case EVENTS -> new BulkForm(kind, undeliveredEventRows(user), List.of());
+            case DECIDE -> decisionForm(cause, batch, user);
         };
     }
 
     private List<Row> followUpRows(String cause, CurrentUser user) {
         List<OpenReview> items = inboxEntries(user.scope(), cause);
         RefundNames names = RefundNames.ofInboxEntries(user.scope(), lines, items);
-        Set<Long> possiblySettled = workList.possiblySettled(items);
+        Map<RefundKey, Situation> found = situations.findAll(
+                user.scope(),
+                items.stream()
+                        .map(item -> Objects.requireNonNull(item.refundKey()))
+                        .toList());
         return items.stream()
                 .map(item -> {
                     String detail = item.caller() + " · " + Labels.provider(item.provider());
-                    String mark = possiblySettled.contains(item.id()) ? " · " + message("inbox.possibly_settled") : "";
+                    String mark =
+                            Objects.requireNonNull(found.get(item.refundKey())).isPossiblySettled()
+                                    ? " · " + message("inbox.possibly_settled")
+                                    : "";
                     return row("" + item.id(), item, names, detail + mark, user);
                 })
                 .toList();
@@ -273,16 +296,18 @@ public final class BulkForms {
         }
         List<Choice> choices = offered.stream()
                 .filter(offer -> isOffered(offer, cause))
+                .sorted(Comparator.comparing(offer -> !answersTo(cause).contains(offer)))
                 .map(offer -> new Choice(offer, offer != Resolution.LOOK_UP_AGAIN, null))
                 .toList();
-        return new BulkForm("decide", rows, RefundChoices.answersFirst(choices, answersTo(cause)));
+        return new BulkForm(Kind.DECIDE, rows, choices);
     }
 
     /** A decision about particular money is offered only for the causes whose rows list that money. */
     private static boolean isOffered(Resolution resolution, String cause) {
         return switch (resolution) {
             case ALREADY_PAID, BOTH_OWED -> answersTo(cause).contains(resolution);
-            case CONFIRM_SUCCEEDED -> cause.equals(ReviewReason.AMOUNT_MISMATCH.word());
+            case CONFIRM_SUCCEEDED ->
+                canBeDecidedInBulk(cause) && ReviewReason.of(cause) == ReviewReason.AMOUNT_MISMATCH;
             default -> resolution.isAllowedInBulk();
         };
     }
@@ -295,7 +320,12 @@ public final class BulkForms {
     }
 
     private static boolean isWrongAmount(OpenReview item) {
-        return item.reason().equals(ReviewReason.AMOUNT_MISMATCH.word());
+        return isInReviewFor(item, ReviewReason.AMOUNT_MISMATCH);
+    }
+
+    private static boolean isInReviewFor(OpenReview item, ReviewReason... reasons) {
+        return InboxCause.of(item.reason()) instanceof InboxCause.Review(ReviewReason reason)
+                && List.of(reasons).contains(reason);
     }
 
     /** What a booking records, and the provider's refund that it names. Empty unless the provider has confirmed another amount. */
@@ -363,7 +393,7 @@ public final class BulkForms {
 
     /** The decisions that answer this cause's question; empty unless the cause is a reason for review. */
     static List<Resolution> answersTo(String cause) {
-        return canBeDecidedInBulk(cause) ? RefundChoices.answersTo(ReviewReason.of(cause)) : List.of();
+        return canBeDecidedInBulk(cause) ? Answers.to(ReviewReason.of(cause)) : List.of();
     }
 
     private List<Row> awaitingApprovalRows(CurrentUser user) {
@@ -373,7 +403,7 @@ public final class BulkForms {
         RefundNames names = RefundNames.ofInboxEntries(user.scope(), lines, List.copyOf(items.values()));
         List<Row> rows = new ArrayList<>();
         for (ProposalSummary proposal : reviews.proposals(user.scope(), List.copyOf(items.keySet()))) {
-            Resolution resolution = LowerCaseEnum.parse(Resolution.class, proposal.resolution());
+            Resolution resolution = proposal.resolution();
             OpenReview item = Objects.requireNonNull(items.get(proposal.id()));
             ReviewState state = reviewStates.get(item.subject());
             boolean needsOwnPage = !resolution.isAllowedInBulk()
@@ -384,9 +414,11 @@ public final class BulkForms {
             String detail = message(
                     "many.proposal",
                     message("cause." + item.reason()),
-                    message("choice." + proposal.resolution()),
+                    message("choice." + resolution.word()),
                     message(
-                            "effect." + proposal.effectKind(),
+                            "effect."
+                                    + Objects.requireNonNull(proposal.effectKind())
+                                            .word(),
                             user.money(
                                     Objects.requireNonNull(proposal.effectMinor()),
                                     Objects.requireNonNull(proposal.effectCurrency()))),
@@ -424,13 +456,17 @@ public final class BulkForms {
     }
 
     private static boolean exceedsRefundable(OpenReview item) {
-        return item.reason().equals(ReviewReason.EXCEEDS_REFUNDABLE.word());
+        return isInReviewFor(item, ReviewReason.EXCEEDS_REFUNDABLE);
     }
 
     private static String approverWarning(
             OpenReview item, Resolution resolution, @Nullable ReviewState state, List<String> moneyLines) {
         if (resolution == Resolution.CONFIRM_NOTHING_MOVED
-                && CAUSES_WHERE_PROVIDER_MAY_HAVE_PAID.contains(item.reason())) {
+                && isInReviewFor(
+                        item,
+                        ReviewReason.AMOUNT_MISMATCH,
+                        ReviewReason.OUTCOME_UNKNOWN,
+                        ReviewReason.PENDING_TOO_LONG)) {
             return message("many.may_be_paid");
         }
         return state == null ? message("many.other_refunds") : warning(item, state, moneyLines);

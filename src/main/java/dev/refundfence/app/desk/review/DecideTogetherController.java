@@ -286,11 +286,10 @@ class DecideTogetherController {
         Form form = typed.withCause(cause);
         return runOrShowFormAgain(form, user, () -> {
             String reason = ResolutionBody.requireText("reason", form.reason());
-            int done = switch (cause) {
-                case String word
-                when OpenReview.FOLLOW_UPS.contains(word) ->
+            int done = switch (BulkForms.Kind.of(cause)) {
+                case RETURNED, UNPAID, BALANCE_CHANGED ->
                     workList.markHandled(user.scope(), selectedIds(form), user.name(), reason);
-                case BulkForms.UNMATCHED_REPORTS -> reviews.dismissOrphans(selectedIds(form), user.name(), reason);
+                case ORPHANS -> reviews.dismissOrphans(selectedIds(form), user.name(), reason);
                 default ->
                     events.retryUndeliverable(
                             form.parseSelected(Pattern.compile(".{1,64}")).stream()
@@ -320,8 +319,13 @@ class DecideTogetherController {
             String caller, String key, CurrentUser user, Supplier<ReviewService.Outcome> decision) {
         try {
             ReviewService.Outcome outcome = decision.get();
-            LOG.info("Resolution {} about {}/{}: {}", outcome.id(), caller, key, outcome.status());
-            return outcome.status().equals("applied")
+            LOG.info(
+                    "Resolution {} about {}/{}: {}",
+                    outcome.id(),
+                    caller,
+                    key,
+                    outcome.status().word());
+            return outcome.status() == ReviewService.Status.APPLIED
                     ? new Result(caller, key, Result.Status.APPLIED, Message.of(message("many.applied")))
                     : new Result(caller, key, Result.Status.AWAITS_APPROVAL, Message.of(message("many.waits")));
         } catch (ProblemException rejected) {

@@ -75,7 +75,12 @@ class DecisionController {
                             new Subject.OfRefund(RefundViewModels.parseKey(caller, key)),
                             form.toResolutionBody(refund.currency()),
                             user.name());
-            LOG.info("Resolution {} about {}/{}: {}", outcome.id(), caller, key, outcome.status());
+            LOG.info(
+                    "Resolution {} about {}/{}: {}",
+                    outcome.id(),
+                    caller,
+                    key,
+                    outcome.status().word());
             DecisionForm.flashSaved(redirect, outcome);
             return new ModelAndView("redirect:" + user.refundLink(caller, key));
         } catch (ProblemException rejected) {

@@ -139,7 +139,9 @@ public class InboxController {
                 .addAttribute("from", first)
                 .addAttribute("size", PAGE_SIZE)
                 .addAttribute("poll", "/desk/news?seen=" + summary.version());
-        if (cause.equals(Reviews.HELD_APPROVAL) && !items.isEmpty()) {
+        if (!items.isEmpty()
+                && !cause.isEmpty()
+                && InboxCause.of(cause).equals(new InboxCause.Held(HoldReason.APPROVAL))) {
             addApprovalForm(items, user, model);
         }
         return "inbox";

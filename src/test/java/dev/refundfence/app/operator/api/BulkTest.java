@@ -49,7 +49,9 @@ class BulkTest {
         fixture.as("ann").resolve(keys.get(0), "send_again");
         fixture.sendsWereBegun(fixture.job(keys.get(1)), "1 SECOND");
 
-        assertThat(proposed).extracting(ReviewService.Outcome::status).containsOnly("awaiting_approval");
+        assertThat(proposed)
+                .extracting(ReviewService.Outcome::status)
+                .containsOnly(ReviewService.Status.AWAITING_APPROVAL);
         assertThat(proposed.stream().map(proposal -> approve("Bob", proposal.id(), "release 0.01 TWD")))
                 .containsExactly("review_changed", "too_early", "review_changed", "applied");
         assertThat(keys)
@@ -64,7 +66,7 @@ class BulkTest {
         assertThat(result(() -> propose(key, "0".repeat(32), "confirm_nothing_moved")))
                 .isEqualTo("review_changed");
         assertThat(result(() -> propose("nobody", "confirm_nothing_moved"))).isEqualTo("not_found");
-        assertThat(propose(key, "confirm_nothing_moved").status()).isEqualTo("awaiting_approval");
+        assertThat(propose(key, "confirm_nothing_moved").status()).isEqualTo(ReviewService.Status.AWAITING_APPROVAL);
     }
 
     @Test
@@ -93,7 +95,7 @@ class BulkTest {
     /** The status, or the code of the rejection. */
     private static String result(Supplier<ReviewService.Outcome> decision) {
         try {
-            return decision.get().status();
+            return decision.get().status().word();
         } catch (ProblemException rejected) {
             return rejected.code();
         }
