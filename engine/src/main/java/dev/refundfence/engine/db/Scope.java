@@ -5,54 +5,37 @@ import java.util.Set;
 import org.jooq.Condition;
 import org.jooq.Field;
 import org.jooq.impl.DSL;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The callers whose data a reader may see. For example, for an operator who is limited to the caller {@code shop}, lists leave out the
  * refunds of the caller {@code outlet}, and the batches of {@code outlet} are not found.
+ *
+ * @param callers null for all
  */
-public sealed interface Scope {
+public record Scope(@Nullable Set<String> callers) {
 
-    Scope ALL = new All();
+    public static final Scope ALL = new Scope(null);
 
     /** An empty set hides everything. */
-    static Scope of(Set<String> callers) {
-        return new Only(Set.copyOf(callers));
+    public static Scope of(Set<String> callers) {
+        return new Scope(Set.copyOf(callers));
     }
 
-    static Scope of(Caller caller) {
+    public static Scope of(Caller caller) {
         return of(Set.of(caller.value()));
     }
 
-    boolean includes(String caller);
-
-    /** {@link #includes} as an SQL condition on a column. */
-    Condition includes(Field<String> caller);
-
-    default boolean isLimited() {
-        return this instanceof Only;
+    public boolean includes(String caller) {
+        return callers == null || callers.contains(caller);
     }
 
-    record All() implements Scope {
-        @Override
-        public boolean includes(String caller) {
-            return true;
-        }
-
-        @Override
-        public Condition includes(Field<String> caller) {
-            return DSL.noCondition();
-        }
+    /** The same as an SQL condition on a column. */
+    public Condition includes(Field<String> caller) {
+        return callers == null ? DSL.noCondition() : caller.in(callers);
     }
 
-    record Only(Set<String> callers) implements Scope {
-        @Override
-        public boolean includes(String caller) {
-            return callers.contains(caller);
-        }
-
-        @Override
-        public Condition includes(Field<String> caller) {
-            return caller.in(callers);
-        }
+    public boolean isLimited() {
+        return callers != null;
     }
 }
