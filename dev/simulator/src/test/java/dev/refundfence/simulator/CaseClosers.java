@@ -1,12 +1,15 @@
 package dev.refundfence.simulator;
 
+import dev.refundfence.engine.situation.rules.Action;
+import dev.refundfence.engine.situation.rules.Situation;
+import dev.refundfence.engine.types.CaseReason;
+import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.simulator.Desk.Answer;
 import dev.refundfence.simulator.Desk.Case;
 import dev.refundfence.simulator.Desk.Command;
 import dev.refundfence.simulator.Desk.Difference;
 import dev.refundfence.simulator.Desk.Listed;
 import dev.refundfence.simulator.Desk.Page;
-import dev.refundfence.simulator.Desk.Topic;
 import dev.refundfence.simulator.Desk.Verb;
 import dev.refundfence.simulator.Truth.Heard;
 import dev.refundfence.simulator.Truth.Payout;
@@ -17,9 +20,10 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
- * Two operators who know the whole truth, and work off the list. They make one decision at a time and then let the workers run, so that
+ * Two operators who know the whole truth, and work off the inbox by taking the next step that the desk names. They make one decision at a time and then let the workers run, so that
  * their decisions can be counted.
  */
 final class CaseClosers {
@@ -44,19 +48,56 @@ final class CaseClosers {
     }
 
     /** Takes one step. Returns false if there is none that they can take. */
-    boolean step(List<Case> cases) {
-        List<Case> proposed =
-                cases.stream().filter(open -> open.proposal() != null).toList();
+    boolean step(List<Case> entries) {
+        List<Case> proposed = entries.stream()
+                .filter(open -> open.proposal() != null && open.isCase())
+                .toList();
         proposed.forEach(open -> desk.reject(open.proposal()));
         return !proposed.isEmpty()
-                || cases.stream().anyMatch(this::decideReview)
-                || cases.stream().anyMatch(this::endPending)
-                || cases.stream().anyMatch(this::correctOutflow)
-                || cases.stream().anyMatch(this::acceptPending)
-                || cases.stream().anyMatch(open -> open.key() != null && close(open))
-                || cases.stream().anyMatch(this::acceptRealPayouts)
-                || cases.stream().anyMatch(open -> accept(open, Topic.UNREAD))
-                || cases.stream().anyMatch(this::lookAgain);
+                || entries.stream().anyMatch(this::followAdvice)
+                || entries.stream().anyMatch(this::lastResort);
+    }
+
+    private boolean followAdvice(Case open) {
+        if (open.key() == null) {
+            return correctPayment(open);
+        }
+        Request request = truth.request(open.key());
+        Situation told = desk.situation(request);
+        truth.say("  The desk says of %s: %s, %s.".formatted(request.key, told.status(), told.next()));
+        return switch (told.next()) {
+            case DECIDE, DECIDE_LATER, RECORD_AS_REFUNDED, RECORD_AS_PAID_OUT -> answer(open, request, told);
+            case SETTLE_PAYOUT, CONFIRM_OTHER_MONEY -> correctPayment(open);
+            case RESOLVE_CASE -> correctPayment(open) || answer(open, request, told);
+            case ADD_FUNDS -> released.add(open) ? topUp(open) : answer(open, request, told);
+            case REFUND_ANEW, REFUND_AFTER_RETURN, REFUND_AFTER_DISPUTE, REFUND_DIFFERENCE ->
+                isOwed(request, told)
+                        ? operators.refundAnew(request, told.owed().minor())
+                        : markHandled(request, told);
+            case CHECK_OTHER_MONEY, NOTHING_LEFT, ASK_SHOP_TO_REFUND -> markHandled(request, told);
+            default -> false;
+        };
+    }
+
+    private boolean topUp(Case open) {
+        desk.reportTopUp();
+        truth.decisions.add(open.reason());
+        return truth.say("An operator reports a top-up.");
+    }
+
+    /** They try one new refund. If that fails too, they settle with the customer outside the product. */
+    private boolean isOwed(Request request, Situation told) {
+        return request.madeFrom == null
+                && request.asker != Truth.Asker.STRANGER
+                && !truth.isWithdrawn(request.key)
+                && !request.inKronur
+                && operators.stillOwed(request) >= told.owed().minor();
+    }
+
+    private boolean markHandled(Request request, Situation told) {
+        return told.offers(Action.MARK_HANDLED)
+                && desk.markHandled(request)
+                && truth.say("An operator marks " + request.key + " as handled.");
     }
 
     /** Closes a dispute that has ended although the product has not heard so. Returns whether they could. */
@@ -70,61 +111,50 @@ final class CaseClosers {
                 });
     }
 
-    /** A refund in review comes first, unless our records must be corrected before it can be decided. */
-    private boolean decideReview(Case open) {
-        Page page = open.key() == null ? null : desk.open(truth.request(open.key()));
-        return page != null
-                && page.offers().contains(Verb.LOOK_AGAIN)
-                && (!truth.sentFor(page.request()).isEmpty()
-                        || operators.corrections(desk.open(open.payment())).isEmpty())
-                && close(open);
-    }
-
-    /** They see at the provider that a refund has failed whose last webhook never came. */
-    private boolean endPending(Case open) {
-        Page page = open.key() == null ? null : desk.open(truth.request(open.key()));
-        return page != null
-                && page.offers().contains(Verb.LOOK_AGAIN)
-                && page.outflows().stream().anyMatch(outflow -> outflow.counts() && outflow.isPending())
-                && truth.live(payout -> payout.request == page.request()).isEmpty()
-                && decide(page, new Command(Verb.NOTHING_MOVED), open.reason());
-    }
-
-    private boolean correctOutflow(Case open) {
+    /** On the payment's page, they confirm what is real and dismiss the rest. */
+    private boolean correctPayment(Case open) {
         Page page = desk.open(open.payment());
-        return operators.corrections(page).stream().anyMatch(correction -> decide(page, correction, open.reason()));
+        return operators.corrections(page).stream().anyMatch(correction -> decide(page, correction, open.reason()))
+                || acceptPending(open);
     }
 
-    private boolean close(Case open) {
-        Request request = truth.request(open.key());
+    /**
+     * They choose the true one among the decisions on the refund's page. If that is unavailable, the page says why, and they wait, look
+     * the refund up or correct the payment.
+     */
+    private boolean answer(Case open, Request request, Situation told) {
         Page page = desk.open(request);
         List<Payout> own = truth.live(payout -> payout.isRefund() && payout.request == request);
+        Predicate<Command> choose = command -> {
+            Resolution wanted = command.verb().resolution;
+            boolean isOffered = told.decisions().stream().anyMatch(offered -> offered.resolution() == wanted);
+            boolean isBlocked = told.blocked().stream().anyMatch(blocked -> blocked.resolution() == wanted);
+            return ((isOffered || isBlocked) && decide(page, command, open.reason()))
+                    || (isBlocked && correctPayment(open));
+        };
         if (!own.isEmpty()) {
-            Command booking = new Command(Verb.BOOK, own.getFirst().id, own.getFirst().cents);
             // Adyen pays a failed refund under a new id, which differs from the first booking for good.
-            return own.getFirst().revivals > 0
+            return (own.getFirst().revivals > 0
                             && request.heard == Heard.SUCCEEDED
-                            && open.topic() == Topic.RECORDED_REFUND_MISMATCH
-                    ? accept(open, Topic.RECORDED_REFUND_MISMATCH)
-                    : decide(page, booking, open.reason());
+                            && accept(open, CaseReason.RECORDED_REFUND_MISMATCH))
+                    || choose.test(new Command(Verb.BOOK, own.getFirst().id, own.getFirst().cents));
         }
         if (!operators.transfersFor(request).isEmpty()) {
-            return decide(page, new Command(Verb.TRANSFER), open.reason());
+            return choose.test(new Command(Verb.TRANSFER));
         }
         boolean isWanted = request.heard == Heard.ACCEPTED && !request.isWithdrawn;
-        if (isWanted
-                && operators.receivedFor(request) > 0
-                && decide(page, new Command(Verb.ALREADY_PAID), open.reason())) {
+        if (isWanted && operators.receivedFor(request) > 0 && choose.test(new Command(Verb.ALREADY_PAID))) {
             return true;
         }
-        if (isWanted && hasTwin(request) && operators.cancel(request)) {
+        if (isWanted && hasTwin(request) && told.offers(Action.CANCEL) && operators.cancel(request)) {
             return truth.decisions.add(open.reason());
         }
+        Verb release = page.offers().contains(Verb.SEND_AGAIN) ? Verb.SEND_AGAIN : Verb.BOTH_OWED;
+        boolean isOwed = isWanted && !operators.isItemCovered(request) && released.add(open);
         // If the money that closed a refund is missing, it is owed beside any later refund.
-        return (isWanted && release(open, page))
-                || decide(page, new Command(Verb.NOTHING_MOVED), open.reason())
-                || (request.heard == Heard.PAID_ANOTHER_WAY
-                        && decide(page, new Command(Verb.BOTH_OWED), open.reason()));
+        return (isOwed && choose.test(new Command(release)))
+                || choose.test(new Command(Verb.NOTHING_MOVED))
+                || (request.heard == Heard.PAID_ANOTHER_WAY && choose.test(new Command(Verb.BOTH_OWED)));
     }
 
     /** Whether another requester's refund for the same item is open too. */
@@ -133,24 +163,12 @@ final class CaseClosers {
                 .isEmpty();
     }
 
-    /** The last resort, as when a refund has appeared since the product last read the payment. */
-    private boolean lookAgain(Case open) {
-        return open.key() != null
-                && lookedUp.add(open)
-                && decide(desk.open(truth.request(open.key())), new Command(Verb.LOOK_AGAIN), open.reason());
-    }
-
-    /** Lets a refund be sent that is still owed, and was stopped only as a precaution. */
-    private boolean release(Case open, Page page) {
-        Verb verb = switch (open.topic()) {
-            case POSSIBLE_DUPLICATE -> Verb.BOTH_OWED;
-            case FIX_AND_RESEND, DATA_LOSS -> Verb.SEND_AGAIN;
-            default -> null;
-        };
-        return verb != null
-                && !operators.isItemCovered(page.request())
-                && released.add(open)
-                && decide(page, new Command(verb), open.reason());
+    /** They accept only what no decision can put right, such as two payouts that are both real. Or they ask the provider again. */
+    private boolean lastResort(Case open) {
+        return accept(open, CaseReason.PAID_TWICE, CaseReason.EXCEEDS_CAPTURED, CaseReason.PAYMENT_UNREAD)
+                || (open.key() != null
+                        && lookedUp.add(open)
+                        && decide(desk.open(truth.request(open.key())), new Command(Verb.LOOK_AGAIN), open.reason()));
     }
 
     /** They accept a refund that is really on its way, or that has arrived where the product cannot find that out. */
@@ -162,7 +180,7 @@ final class CaseClosers {
                         .anyMatch(payout -> payout.status == Status.PENDING || !canLookUp))
                 .toList();
         return page.differences().stream()
-                .filter(difference -> difference.topic() == Topic.NOT_PAID_AFTER_ALL)
+                .filter(difference -> difference.reason() == CaseReason.NOT_PAID_AFTER_ALL)
                 .filter(difference ->
                         pending.stream().anyMatch(outflow -> hasPaid(outflow, truth.request(difference.key()))))
                 .anyMatch(difference -> accept(page, difference, open));
@@ -175,15 +193,10 @@ final class CaseClosers {
                                 .anyMatch(payout -> payout.item == request.item));
     }
 
-    /** They accept only what no decision can put right: two payouts that are both real. */
-    private boolean acceptRealPayouts(Case open) {
-        return accept(open, Topic.TOO_MUCH_PAID);
-    }
-
-    private boolean accept(Case open, Topic topic) {
+    private boolean accept(Case open, CaseReason... reasons) {
         Page page = desk.open(open.payment());
         return page.differences().stream()
-                .filter(difference -> difference.topic() == topic)
+                .filter(difference -> List.of(reasons).contains(difference.reason()))
                 .anyMatch(difference -> accept(page, difference, open));
     }
 

@@ -90,6 +90,15 @@ final class Checker {
         requireNoKnownDuplicate(request, "a manual payout");
     }
 
+    /** The desk offers to pay this much for the request's item. An open dispute has paid nothing yet, and holds a new refund. */
+    void paymentIsOffered(Request request, long cents, String offer) {
+        long known = truth.gone(payout -> payout.item == request.item && payout.isKnown() && !payout.isOpenDispute());
+        require(
+                request,
+                known == 0 || isWithinBound(known + cents - owed(request.item), request.cents),
+                "an item that is known to be refunded offers " + offer);
+    }
+
     private void requireNoKnownDuplicate(Request request, String what) {
         require(
                 request,
@@ -139,7 +148,7 @@ final class Checker {
     }
 
     /** The product must count its own unanswered send, as it sent it, until operators decide about it. */
-    private static long knownCents(Payout payout) {
+    static long knownCents(Payout payout) {
         if (payout.toldAt > 0) {
             return payout.cents;
         }
@@ -359,8 +368,7 @@ final class Checker {
 
     /** A payment has one such case, and the inbox may list it under any of its refunds. */
     private static boolean hasCaseOfOverpayment(int payment, Supplier<List<Case>> inbox) {
-        return inbox.get().stream()
-                .anyMatch(entry -> entry.payment() == payment && entry.topic() == Desk.Topic.TOO_MUCH_PAID);
+        return inbox.get().stream().anyMatch(entry -> entry.payment() == payment && Desk.isOverpayment(entry.reason()));
     }
 
     /** Null if the request's last event is true, and leaves nobody unpaid without its requester's knowledge. */
@@ -414,11 +422,15 @@ final class Checker {
     }
 
     /** After the provider's true file, for a payment without an open case. */
-    void requireRecorded(int payment, Books books) {
+    void requireRecorded(int payment, Books books, long movedCents) {
         long gone = truth.gone(payment, any -> true);
         String detail = "the records say " + euros(books.gone()) + ", and the truth is " + euros(gone);
         if (books.reserved() != 0) {
             violations.inTiers1And2(payment, "money stays reserved", euros(books.reserved()));
+        }
+        long pending = truth.gone(payment, payout -> payout.status == Status.PENDING);
+        if (books.gone() == gone && books.reserved() == 0 && movedCents != gone - pending) {
+            violations.inTiers1And2(payment, "the movements differ from what was paid", euros(movedCents));
         }
         if (books.gone() == gone
                 || violations.exemptIf(truth.hasUnverifiableRegistration, Exemption.UNVERIFIABLE_REGISTRATION)) {

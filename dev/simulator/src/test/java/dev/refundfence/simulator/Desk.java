@@ -23,6 +23,8 @@ import dev.refundfence.engine.review.rules.ReviewState;
 import dev.refundfence.engine.review.rules.Subject;
 import dev.refundfence.engine.settlement.SettlementFile;
 import dev.refundfence.engine.settlement.SettlementFiles;
+import dev.refundfence.engine.situation.rules.Situation;
+import dev.refundfence.engine.types.CaseReason;
 import dev.refundfence.engine.types.HoldReason;
 import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.OutflowState;
@@ -52,42 +54,12 @@ final class Desk {
     static final Function<String, Set<OperatorPermissions.Role>> STAFF = StoreFixture.staff(Map.of(
             FIRST, Set.of(OperatorPermissions.Role.REVIEWER), SECOND, Set.of(OperatorPermissions.Role.APPROVER)));
 
-    /** What the reason of a case tells the person who reads it. */
-    enum Topic {
-        /** The refund can be sent again once its obstacle is removed. */
-        FIX_AND_RESEND,
-        /** The customer may have been paid another way, so the refund is not sent. */
-        POSSIBLE_DUPLICATE,
-        DATA_LOSS,
-
-        /** A report has put the books in doubt, and the payment cannot be read. */
-        UNREAD,
-        /** Two payouts may be one item, or exceed the payment. */
-        TOO_MUCH_PAID,
-        NOT_PAID_AFTER_ALL,
-        RECORDED_REFUND_MISMATCH,
-        OTHER;
-
-        static Topic of(String reason) {
-            return switch (reason) {
-                case "fix_and_resend" -> FIX_AND_RESEND;
-                case "possible_duplicate" -> POSSIBLE_DUPLICATE;
-                case "data_loss" -> DATA_LOSS;
-
-                case "payment_unread" -> UNREAD;
-                case "paid_twice", "exceeds_captured" -> TOO_MUCH_PAID;
-                case "not_paid_after_all" -> NOT_PAID_AFTER_ALL;
-                case "recorded_refund_mismatch" -> RECORDED_REFUND_MISMATCH;
-                default -> OTHER;
-            };
-        }
-    }
-
     /** Something that the product lists for a person to decide. {@code key} is null if it is about the payment. */
     record Case(int payment, String key, String reason, Long proposal) {
 
-        Topic topic() {
-            return Topic.of(reason);
+        /** False for an unpaid refund or a hold, which say of no sum that it is in doubt. */
+        boolean isCase() {
+            return !Reviews.OpenReview.FOLLOW_UPS.contains(reason) && !reason.startsWith(WaitsFor.Held.PREFIX);
         }
     }
 
@@ -110,7 +82,7 @@ final class Desk {
             String key) {}
 
     /** An open case on a page. {@code key} is null if it is about the payment. */
-    record Difference(long id, Topic topic, String key) {}
+    record Difference(long id, CaseReason reason, String key) {}
 
     /**
      * The page of a refund, or with a null {@code request} of a payment. It may be out of date by now.
@@ -128,18 +100,24 @@ final class Desk {
             List<Difference> differences) {}
 
     enum Verb {
-        BOOK,
-        NOTHING_MOVED,
-        TRANSFER,
-        SEND_AGAIN,
-        LOOK_AGAIN,
-        BOTH_OWED,
-        ALREADY_PAID,
-        CONFIRM,
-        DISMISS,
-        ACCEPT,
-        RECORD_TRANSFER,
-        CLOSE_DISPUTE
+        BOOK(Resolution.CONFIRM_SUCCEEDED),
+        NOTHING_MOVED(Resolution.CONFIRM_NOTHING_MOVED),
+        TRANSFER(Resolution.PAID_ANOTHER_WAY),
+        SEND_AGAIN(Resolution.SEND_AGAIN),
+        LOOK_AGAIN(Resolution.LOOK_UP_AGAIN),
+        BOTH_OWED(Resolution.BOTH_OWED),
+        ALREADY_PAID(Resolution.ALREADY_PAID),
+        CONFIRM(Resolution.CONFIRM_OUTFLOW),
+        DISMISS(Resolution.DISMISS_OUTFLOW),
+        ACCEPT(Resolution.ACCEPT_DIFFERENCE),
+        RECORD_TRANSFER(Resolution.RECORD_TRANSFER),
+        CLOSE_DISPUTE(Resolution.CLOSE_DISPUTE);
+
+        final Resolution resolution;
+
+        Verb(Resolution resolution) {
+            this.resolution = resolution;
+        }
     }
 
     /** A decision. {@code id} is that of a payout. {@code number} is an amount in cents, or the id of an outflow or a case. */
@@ -196,8 +174,8 @@ final class Desk {
 
     private final Map<Subject, Page> pages = new HashMap<>();
     private long pagesAsOf;
-    private List<Case> inbox;
-    private long inboxAsOf = -1;
+    private List<Case> inbox = List.of();
+    private List<String> inboxFacts = List.of();
     private int commands;
 
     Desk(Product product) {
@@ -207,27 +185,44 @@ final class Desk {
         resolutions = engine.resolutions;
     }
 
-    /** The list as people see it. It is slow to read, so it is kept until anything else uses the database. */
+    /** The list as people see it. It is slow to read, so it is kept until a row that it is made of changes. */
     List<Case> inbox() {
-        if (inboxAsOf != product.stage.transactions()) {
-            inbox = engine.workList.page(Scope.ALL, null, WorkList.SortOrder.AGE, 0, 100).stream()
-                    .map(item -> new Case(
-                            Product.payment(item.paymentId()),
-                            item.operationKey(),
-                            item.reason(),
-                            item.awaitingApproval()))
-                    .toList();
-            inboxAsOf = product.stage.transactions();
+        List<String> facts = product.inboxFacts();
+        if (!facts.equals(inboxFacts)) {
+            inboxFacts = facts;
+            inbox =
+                    product
+                            .stage
+                            .readOnly(() -> engine.workList.page(Scope.ALL, null, WorkList.SortOrder.AGE, 0, 100))
+                            .stream()
+                            .map(item -> new Case(
+                                    Product.payment(item.paymentId()),
+                                    item.operationKey(),
+                                    item.reason(),
+                                    item.awaitingApproval()))
+                            .toList();
         }
         return inbox;
     }
 
-    /** The inbox without unpaid refunds and holds, which say of no sum that it is in doubt. */
-    List<Case> cases() {
-        return inbox().stream()
-                .filter(item -> !Reviews.OpenReview.FOLLOW_UPS.contains(item.reason())
-                        && !item.reason().startsWith(WaitsFor.Held.PREFIX))
-                .toList();
+    /** Whether a case with this reason says that two payouts may be one item, or exceed the payment. */
+    static boolean isOverpayment(String reason) {
+        return reason.equals(CaseReason.PAID_TWICE.word()) || reason.equals(CaseReason.EXCEEDS_CAPTURED.word());
+    }
+
+    Situation situation(Request request) {
+        return product.situations(List.of(request)).get(request);
+    }
+
+    /** Returns whether the refund has left the inbox. */
+    boolean markHandled(Request request) {
+        product.tick();
+        long id = engine.refundQueries.details(Product.key(request)).refund().id();
+        return engine.workList.markHandled(Scope.ALL, List.of(id), FIRST, "nothing more is owed") == 1;
+    }
+
+    void reportTopUp() {
+        product.reportTopUp();
     }
 
     /** Null if the product does not have the refund. */
@@ -246,7 +241,7 @@ final class Desk {
             pages.clear();
         }
         Page page = pages.computeIfAbsent(subject(payment, request), subject -> {
-            ReviewState standing = resolutions.reviewState(Scope.ALL, subject);
+            ReviewState standing = product.stage.readOnly(() -> resolutions.reviewState(Scope.ALL, subject));
             return standing == null ? null : page(payment, request, standing);
         });
         pagesAsOf = product.stage.transactions();
@@ -261,13 +256,12 @@ final class Desk {
                 request,
                 standing.version(),
                 Stream.of(Verb.values())
-                        .filter(verb -> choices.contains(resolution(verb)))
+                        .filter(verb -> choices.contains(verb.resolution))
                         .collect(Collectors.toSet()),
                 standing.outflows().stream().map(Desk::listed).toList(),
                 standing.cases().stream()
                         .filter(stored -> !stored.accepted())
-                        .map(stored -> new Difference(
-                                stored.id(), Topic.of(stored.reason().word()), stored.operationKey()))
+                        .map(stored -> new Difference(stored.id(), stored.reason(), stored.operationKey()))
                         .toList());
     }
 
@@ -291,23 +285,6 @@ final class Desk {
                 : new Subject.OfRefund(Product.key(request));
     }
 
-    private static Resolution resolution(Verb verb) {
-        return switch (verb) {
-            case BOOK -> Resolution.CONFIRM_SUCCEEDED;
-            case NOTHING_MOVED -> Resolution.CONFIRM_NOTHING_MOVED;
-            case TRANSFER -> Resolution.PAID_ANOTHER_WAY;
-            case SEND_AGAIN -> Resolution.SEND_AGAIN;
-            case LOOK_AGAIN -> Resolution.LOOK_UP_AGAIN;
-            case BOTH_OWED -> Resolution.BOTH_OWED;
-            case ALREADY_PAID -> Resolution.ALREADY_PAID;
-            case CONFIRM -> Resolution.CONFIRM_OUTFLOW;
-            case DISMISS -> Resolution.DISMISS_OUTFLOW;
-            case ACCEPT -> Resolution.ACCEPT_DIFFERENCE;
-            case RECORD_TRANSFER -> Resolution.RECORD_TRANSFER;
-            case CLOSE_DISPUTE -> Resolution.CLOSE_DISPUTE;
-        };
-    }
-
     /** The first operator's decision. */
     Answer decide(Page page, Command command) {
         if (!page.offers().contains(command.verb())) {
@@ -325,7 +302,7 @@ final class Desk {
         Proposal proposal = new Proposal(
                 subject(page.payment(), page.request()),
                 page.version(),
-                resolution(command.verb()),
+                command.verb().resolution,
                 details,
                 new Proposal.Justification("the dashboard", "decision " + ++commands),
                 FIRST);
@@ -380,7 +357,7 @@ final class Desk {
 
     /** The balance that the payment's page shows. */
     long refundable(int payment) {
-        return product.refundable(payment).orElseThrow();
+        return product.stage.readOnly(() -> product.refundable(payment)).orElseThrow();
     }
 
     void setPause(boolean paused, String reason) {

@@ -4,7 +4,6 @@ import dev.refundfence.simulator.Desk.Answer;
 import dev.refundfence.simulator.Desk.Command;
 import dev.refundfence.simulator.Desk.Listed;
 import dev.refundfence.simulator.Desk.Page;
-import dev.refundfence.simulator.Desk.Topic;
 import dev.refundfence.simulator.Desk.Verb;
 import dev.refundfence.simulator.Truth.Asker;
 import dev.refundfence.simulator.Truth.Heard;
@@ -94,6 +93,13 @@ final class Operators {
             approveIfAccepted(request);
         }
         return request != null;
+    }
+
+    /** An operator clicks "Create a new refund" on an unpaid refund's page. Returns whether the product accepts the amount. */
+    boolean refundAnew(Request unpaid, long cents) {
+        Request request = shop.submitAtDesk(unpaid.item, cents, unpaid);
+        approveIfAccepted(request);
+        return request.acceptedAt > 0;
     }
 
     private void approveIfAccepted(Request request) {
@@ -374,7 +380,8 @@ final class Operators {
     private void applied(Page page, Command command) {
         if (command.verb() == Verb.ACCEPT
                 && page.differences().stream()
-                        .anyMatch(open -> open.id() == command.number() && open.topic() == Topic.TOO_MUCH_PAID)) {
+                        .anyMatch(open -> open.id() == command.number()
+                                && Desk.isOverpayment(open.reason().word()))) {
             truth.payoutsOf(
                             page.payment(),
                             payout -> payout.toldAt > 0
@@ -405,16 +412,21 @@ final class Operators {
 
     /** For example, support has refunded 25 of the 30 that the shop requests. Operators then refund the other 5 at the desk. */
     private void refundDifference(Request request) {
+        long difference = Math.min(stillOwed(request), desk.refundable(request.payment()));
+        if (difference > 0) {
+            approveIfAccepted(shop.submitAtDesk(request.item, difference, null));
+        }
+    }
+
+    /** What is left of the request after the money that the customer has for its item, and other requests that are under way. */
+    long stillOwed(Request request) {
         long underWay = truth.asked(
                 request.payment(),
                 other -> other != request
                         && other.item == request.item
                         && other.heard == Heard.ACCEPTED
                         && truth.sentFor(other).isEmpty());
-        long difference = Math.min(request.cents - receivedFor(request) - underWay, desk.refundable(request.payment()));
-        if (difference > 0) {
-            approveIfAccepted(shop.submitAtDesk(request.item, difference));
-        }
+        return request.cents - receivedFor(request) - underWay;
     }
 
     private static String name(Page page) {

@@ -44,6 +44,7 @@ final class Play implements Workers.Surroundings {
     private final Registrar registrar;
     private final Shop shop;
     private final ChangeOver changeOver;
+    private final Statements statements;
     private final Operators operators;
     private final CaseClosers closers;
     private final Uploads uploads;
@@ -69,6 +70,7 @@ final class Play implements Workers.Surroundings {
                 wire -> wiring.wire(stage, scenario, truth, wire));
         product = workers.product;
         desk = new Desk(product);
+        statements = new Statements(truth, product, desk, checker, violations);
         pauses = new Pauses(truth, desk);
         debit = new BankDebit(truth, scenario, provider, product);
         uploads = new Uploads(truth, scenario, desk);
@@ -122,6 +124,7 @@ final class Play implements Workers.Surroundings {
                 workers.startAfresh();
                 workers.work();
             }
+            statements.check();
         }
     }
 
@@ -235,6 +238,11 @@ final class Play implements Workers.Surroundings {
         shop.listen();
     }
 
+    @Override
+    public void stepHasEnded() {
+        statements.check();
+    }
+
     private boolean waitFor(String time) {
         if (truth.requests.isEmpty() && truth.payouts.isEmpty()) {
             return false;
@@ -286,6 +294,7 @@ final class Play implements Workers.Surroundings {
         checker.requireAnnounced(product::announcedExternalMoney);
         batches.atEnd(desk::inbox);
         restore.atEnd();
+        emptyInbox();
     }
 
     private void stopFaults() {
@@ -307,7 +316,7 @@ final class Play implements Workers.Surroundings {
         checker.requirePaidOnceOrInInbox(desk::inbox);
         for (int payment : truth.paymentsInUse()) {
             if (cases.stream().noneMatch(open -> open.payment() == payment)) {
-                checker.requireRecorded(payment, product.books(payment));
+                checker.requireRecorded(payment, product.books(payment), product.movedCents(payment));
             }
         }
         product.audit()
@@ -372,22 +381,35 @@ final class Play implements Workers.Surroundings {
         }
         truth.say("Two operators who know the truth take the cases: "
                 + cases.stream().map(Case::reason).toList() + ".");
-        for (int step = 0; step < MOST_DECISIONS && !violations.endScenario() && closers.step(cases); step++) {
+        for (int step = 0; step < MOST_DECISIONS && !violations.endScenario() && closers.step(cases()); step++) {
             rest();
             if (workers.plan().cases().isEmpty()) {
                 settle();
             }
-            cases = cases();
         }
         return true;
     }
 
-    /** The desk's list. It is slow to read, and empty unless a refund or a payment has a case or somebody has proposed something. */
+    /** The refunds that ended unpaid come last, because the checks before must find them in the inbox. */
+    private void emptyInbox() {
+        if (violations.endScenario() || inbox().isEmpty()) {
+            return;
+        }
+        truth.say("They take the rest of the inbox.");
+        for (int step = 0; step < MOST_DECISIONS && !violations.endScenario() && closers.step(inbox()); step++) {
+            rest();
+        }
+        inbox().forEach(entry -> violations.inTiers1And2(
+                entry.payment(), "the desk's advice does not end " + entry.reason(), String.valueOf(entry.key())));
+    }
+
     private List<Case> cases() {
+        return inbox().stream().filter(Case::isCase).toList();
+    }
+
+    private List<Case> inbox() {
         shop.listen();
-        return workers.plan().cases().isEmpty() && truth.decisions.isEmpty() && truth.interventions.isEmpty()
-                ? List.of()
-                : desk.cases();
+        return desk.inbox();
     }
 
     /** What happened, in a form that is equal for two products that behave alike. */

@@ -13,6 +13,7 @@ import dev.refundfence.engine.Engine;
 import dev.refundfence.engine.books.Origin;
 import dev.refundfence.engine.books.Payments;
 import dev.refundfence.engine.books.rules.Backoff;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl;
 import dev.refundfence.engine.evidence.WebhookInbox;
 import dev.refundfence.engine.intake.Canceller;
@@ -20,8 +21,11 @@ import dev.refundfence.engine.intake.RegistrationResult;
 import dev.refundfence.engine.intake.RequestSource;
 import dev.refundfence.engine.refund.Schedule;
 import dev.refundfence.engine.report.ConsistencyCheck;
+import dev.refundfence.engine.report.MovementEntry;
+import dev.refundfence.engine.situation.rules.Situation;
 import dev.refundfence.engine.types.HoldReason;
 import dev.refundfence.engine.types.Policy;
+import dev.refundfence.engine.types.UnpaidItem;
 import dev.refundfence.engine.types.WaitsFor;
 import dev.refundfence.engine.worker.ClosingSteps;
 import dev.refundfence.engine.worker.FencedCalls;
@@ -59,6 +63,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -105,8 +110,21 @@ class Product {
                    NULL, CASE r.overdue WHEN TRUE THEN 'overdue' WHEN FALSE THEN 'awaited' END, marked_disputed OR dispute_open, NULL
               FROM payments LEFT JOIN read_requests r USING (provider, provider_account, provider_payment_id)""";
 
-    /**
-     * One row of {@link #PLAN}. Of a payment, {@code state} is that of its requested read.
+    /** For each payment whose movements differ from its confirmed outflows, the difference. A pending refund has not moved yet. */
+    private static final String UNLISTED = """
+            SELECT SUM(cents) FROM (
+                SELECT caller, payment_id, amount_minor AS cents FROM outflows
+                WHERE caller IS NOT NULL AND state = 'confirmed' AND source <> 'uncollected' AND (kind = 'dispute' OR NOT proven <=> 'pending')
+                UNION ALL SELECT caller, payment_id, -amount_minor FROM money_movements
+            ) money GROUP BY caller, payment_id HAVING SUM(cents) <> 0""";
+
+    private static final String INBOX_FACTS = """
+            SELECT CONCAT_WS(' ', id, attempt, review_reason, waits_for) FROM refund_jobs
+            WHERE state = 'manual_review' OR waits_for REGEXP '^(held|returned|unpaid|top_up|seller)'
+            UNION ALL SELECT CONCAT('case ', id) FROM cases WHERE NOT accepted
+            UNION ALL SELECT CONCAT('proposal ', id) FROM review_resolutions WHERE status = 'waiting'""";
+
+    /** One row of {@link #PLAN}. Of a payment, {@code state} is that of its requested read.
      *
      * @param flag whether a refund needs no workflow, a lookup is for a hint, or a payment is disputed
      * @param dispatchAt when the dispatcher signals a refund's workflow; null for never
@@ -159,6 +177,8 @@ class Product {
         /** What a read of the payment has seen always arrives. */
         void readReturns();
     }
+
+    record Movement(List<String> columns) {}
 
     enum Acceptance {
         ACCEPTED,
@@ -361,7 +381,10 @@ class Product {
                 payment,
                 request.isForAll,
                 seenBalance(request));
-        RequestSource source = operator == null ? RequestSource.HTTP : RequestSource.operator(operator);
+        UnpaidItem madeFrom =
+                request.madeFrom == null ? null : new UnpaidItem.OfKey(new OperationKey(request.madeFrom.key));
+        RequestSource source =
+                operator == null ? RequestSource.HTTP : new RequestSource.Operator(operator, madeFrom, false);
         return switch (registering(() -> engine.refunds.request(asked, source))) {
             case IntakeResult.Rejected rejected ->
                 switch (rejected.code()) {
@@ -461,6 +484,49 @@ class Product {
                 .find(SHOP, paymentId(payment))
                 .map(stored -> new Books(stored.refundedMinor() + stored.externalMinor(), stored.reservedMinor()))
                 .orElse(new Books(0, 0));
+    }
+
+    /** How many transactions have written. */
+    long commits() {
+        return engine.transactions.commitCount();
+    }
+
+    /** Leaves out the requests that the product has not stored. */
+    Map<Request, Situation> situations(List<Request> requests) {
+        Map<Request, Situation> found = new LinkedHashMap<>();
+        if (!requests.isEmpty()) {
+            List<RefundKey> keys = requests.stream().map(Product::key).toList();
+            Map<RefundKey, Situation> byKey = stage.readOnly(() -> engine.situations.findAll(Scope.ALL, keys));
+            requests.forEach(request -> found.computeIfAbsent(request, _ -> byKey.get(key(request))));
+        }
+        return found;
+    }
+
+    /** The rows that the inbox is made of. */
+    List<String> inboxFacts() {
+        return stage.observe(INBOX_FACTS, row -> row.getString(1));
+    }
+
+    /** Every column of every movement. */
+    List<Movement> movements() {
+        return stage.observe("SELECT * FROM money_movements", row -> {
+            List<String> columns = new ArrayList<>();
+            for (int column = 1; column <= row.getMetaData().getColumnCount(); column++) {
+                columns.add(row.getString(column));
+            }
+            return new Movement(columns);
+        });
+    }
+
+    List<Long> unlistedCents() {
+        return stage.observe(UNLISTED, row -> row.getLong(1));
+    }
+
+    /** The sum of the payment's movements, as finance sees them. */
+    long movedCents(int payment) {
+        return engine.movements.ofPayment(SHOP, paymentId(payment)).stream()
+                .mapToLong(MovementEntry::amountMinor)
+                .sum();
     }
 
     void webhook(Api.Message message) {

@@ -1,5 +1,6 @@
 package dev.refundfence.simulator;
 
+import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.simulator.Desk.Command;
 import dev.refundfence.simulator.Desk.Verb;
 import dev.refundfence.simulator.Product.Acceptance;
@@ -42,6 +43,7 @@ final class Restore {
     private final List<Call> lostCalls = new ArrayList<>();
     private Step next = Step.BACK_UP;
     private int callsInBackup;
+    private List<Truth.Payout> knownInBackup;
     private boolean areCancelsLate;
 
     Restore(
@@ -91,6 +93,7 @@ final class Restore {
         next = Step.RESTORE;
         product.backUp();
         callsInBackup = truth.calls.size();
+        knownInBackup = truth.payouts(Truth.Payout::isKnown);
         provider.replayable.retainAll(provider.late);
         return truth.fault("The database is backed up.");
     }
@@ -112,6 +115,7 @@ final class Restore {
         provider.passTimeUntil(
                 truth.now.plus(product.scenario.contract().timeLimits().maxInFlight()));
         product.restore();
+        truth.payouts.forEach(payout -> payout.isForgotten = !knownInBackup.contains(payout));
         registrar.forgetRegistrations();
         truth.isRestored = true;
         truth.paused = true;
@@ -202,7 +206,8 @@ final class Restore {
     /** As in a bulk decision, the operators do not search the provider's dashboard. They only leave out what the shop has cancelled. */
     private void sendReviewedRefunds() {
         for (Desk.Case review : workers.plan().cases()) {
-            if (review.topic() == Desk.Topic.DATA_LOSS && truth.request(review.key()).heard != Heard.CANCELLED) {
+            if (review.reason().equals(ReviewReason.DATA_LOSS.word())
+                    && truth.request(review.key()).heard != Heard.CANCELLED) {
                 operators.submit(
                         desk.open(truth.request(review.key())), new Command(Verb.SEND_AGAIN), true, review.reason());
             }

@@ -188,12 +188,13 @@ final class Shop {
 
     /** An operator reads the payment's page, and requests a refund. The shop does not know. Null if the page shows the item as refunded. */
     Request askAtDesk(int item, long cents) {
-        return looksRefunded(item) ? null : submitAtDesk(item, cents);
+        return looksRefunded(item) ? null : submitAtDesk(item, cents, null);
     }
 
     /** The desk's form sends the balance that its page showed. */
-    Request submitAtDesk(int item, long cents) {
+    Request submitAtDesk(int item, long cents, Request madeFrom) {
         Request request = truth.request(Asker.OPERATOR, item, cents);
+        request.madeFrom = madeFrom;
         truth.say("An operator requests %s for item %d as %s.".formatted(euros(cents), item, request.key));
         submitAsSeen(request);
         return request;

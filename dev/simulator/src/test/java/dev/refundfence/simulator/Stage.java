@@ -149,6 +149,14 @@ final class Stage implements AutoCloseable {
         });
     }
 
+    /** Runs transactions that write nothing, and so need not count among the {@link #transactions}. */
+    <T> T readOnly(Supplier<T> read) {
+        long before = transactions;
+        T result = read.get();
+        transactions = before;
+        return result;
+    }
+
     /** How many have begun. While this stays the same, no table has changed. */
     long transactions() {
         return transactions;

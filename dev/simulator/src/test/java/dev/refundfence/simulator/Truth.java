@@ -168,6 +168,9 @@ final class Truth {
         /** The request that it repeats under a new key, with the same seen balance; null if none. */
         Request firstClick;
 
+        /** The refund from whose inbox item an operator has made it; null if none. */
+        Request madeFrom;
+
         /** The shop, one batch, or one request at the desk. */
         String requester;
 
@@ -291,6 +294,9 @@ final class Truth {
         /** The line of the scenario at which the product was first told of it, since its last revival; zero until then. */
         int toldAt;
 
+        /** Whether a restore has lost what the product was told of it, and it has not been told again. */
+        boolean isForgotten;
+
         /** Whether the provider has shown the product its present status. */
         boolean statusIsTold;
 
@@ -341,6 +347,10 @@ final class Truth {
         /** Whether the product may believe that this money has left. */
         boolean mayCount() {
             return way != Way.RELEASE && !failureIsTold();
+        }
+
+        boolean isKnown() {
+            return toldAt > 0 && !isForgotten;
         }
 
         boolean failureIsTold() {
@@ -485,6 +495,7 @@ final class Truth {
     }
 
     void tell(Payout payout) {
+        payout.isForgotten = false;
         if (payout.toldAt == 0) {
             payout.toldAt = lines.size();
         }

@@ -36,6 +36,9 @@ final class Workers implements Product.Wire {
         /** Delivers the events that are waiting. */
         void callersListen();
 
+        /** People may read the desk now. */
+        void stepHasEnded();
+
         /** The product has cancelled this refund, because its workflow was cancelled. */
         void cancelledByWorkflow(Request request);
 
@@ -119,7 +122,9 @@ final class Workers implements Product.Wire {
     /** Delivers the prompt webhooks and does all that is due, until nothing is. */
     void work() {
         for (int steps = 0; !violations.endScenario(); steps++) {
+            surroundings.stepHasEnded();
             deliverPrompt();
+            surroundings.stepHasEnded();
             if (!runUntilKilled(this::step)) {
                 checker.casesAreOpen(plan().cases());
                 return;

@@ -18,8 +18,8 @@ import java.time.Instant;
  */
 public final class DataLossReview {
 
-    // The restore guide asks callers to repeat their lost requests within this time.
-    private static final Duration TIME_TO_REPEAT_REQUESTS = Duration.ofDays(7);
+    /** The restore guide asks callers to repeat their lost requests within this time. */
+    public static final Duration TIME_TO_REPEAT_REQUESTS = Duration.ofDays(7);
 
     private DataLossReview() {}
 

@@ -11,10 +11,12 @@ import dev.refundfence.engine.books.Payments.StoredPayment;
 import dev.refundfence.engine.books.rules.CompleteBooks;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.PaymentBooks;
+import dev.refundfence.engine.db.RecoveryMode;
 import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.db.Tx;
 import dev.refundfence.engine.intake.UnpaidItems;
+import dev.refundfence.engine.refund.DataLossReview;
 import dev.refundfence.engine.refund.Refund;
 import dev.refundfence.engine.refund.RefundHistory;
 import dev.refundfence.engine.review.ReviewStates;
@@ -30,6 +32,7 @@ import dev.refundfence.engine.types.ProposalStatus;
 import dev.refundfence.engine.types.TransitionCause;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RejectionCode;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -60,12 +63,19 @@ public record Situations(Transactions transactions, ReviewStates reviewStates) {
                     found.stream().map(shown -> shown.history().row()).toList();
             Map<Long, BatchesRecord> batches = readBatches(tx, refunds);
             Map<RefundKey, Long> madeFrom = readNewestMadeFrom(tx, refunds);
+            // Read only where it can change a status, to save a statement.
+            Instant dataLossAt = found.stream()
+                            .anyMatch(shown -> shown.history().pauseReason() != null
+                                    || shown.state().hasExternalMoney())
+                    ? RecoveryMode.lastDataLossAt(tx)
+                    : null;
             Map<RefundKey, Situation> situations = new HashMap<>();
             for (ReviewStates.Shown shown : found) {
                 Refund refund = shown.history().row();
                 situations.put(
                         refund.key(),
-                        Situation.of(toFacts(shown, batches.get(refund.batchId()), madeFrom.get(refund.key()))));
+                        Situation.of(
+                                toFacts(shown, batches.get(refund.batchId()), madeFrom.get(refund.key()), dataLossAt)));
             }
             return situations;
         });
@@ -105,7 +115,10 @@ public record Situations(Transactions transactions, ReviewStates reviewStates) {
     }
 
     private static SituationFacts toFacts(
-            ReviewStates.Shown shown, @Nullable BatchesRecord batch, @Nullable Long madeFromIt) {
+            ReviewStates.Shown shown,
+            @Nullable BatchesRecord batch,
+            @Nullable Long madeFromIt,
+            @Nullable Instant dataLossAt) {
         RefundHistory history = shown.history();
         Refund refund = history.row();
         StoredProposal newest = shown.facts().newestResolution();
@@ -117,7 +130,7 @@ public record Situations(Transactions transactions, ReviewStates reviewStates) {
                 refund.waitsFor(),
                 history.claims().stream().map(RefundHistory.Claim::call).toList(),
                 history.observations(),
-                marks(shown, batch),
+                marks(shown, batch, dataLossAt),
                 new Money(
                         StoredPayment.of(shown.payment()).refundableMinor(),
                         shown.payment().getCurrency()),
@@ -126,7 +139,8 @@ public record Situations(Transactions transactions, ReviewStates reviewStates) {
                 shown.state());
     }
 
-    private static Set<Mark> marks(ReviewStates.Shown shown, @Nullable BatchesRecord batch) {
+    private static Set<Mark> marks(
+            ReviewStates.Shown shown, @Nullable BatchesRecord batch, @Nullable Instant dataLossAt) {
         Refund refund = shown.history().row();
         DecisionFacts facts = shown.facts();
         return Stream.of(Mark.values())
@@ -147,11 +161,24 @@ public record Situations(Transactions transactions, ReviewStates reviewStates) {
                                 && RejectionCode.BALANCE_CHANGED.word().equals(refund.failureCode());
                     case CLOSED_AS_ALREADY_PAID ->
                         TransitionCause.ALREADY_PAID.word().equals(refund.failureCode());
+                    case COVERED_BY_OPEN_REFUND -> isCoveredByOpenRefund(facts);
+                    case MAY_REPEAT_LOST_REQUEST ->
+                        dataLossAt != null
+                                && refund.createdAt().isBefore(dataLossAt.plus(DataLossReview.TIME_TO_REPEAT_REQUESTS));
                     case CLOSED_BY_CHARGEBACK ->
                         TransitionCause.DISPUTE_LOST.word().equals(refund.failureCode());
                     case MAY_BE_PAID_BY_UNSEEN_MONEY -> facts.mayBePaidByUnseenMoney();
                 })
                 .collect(Collectors.toSet());
+    }
+
+    private static boolean isCoveredByOpenRefund(DecisionFacts facts) {
+        long paidMinor = facts.externalMoney().outflows().stream()
+                .mapToLong(facts.books()::countedMinor)
+                .sum();
+        return !facts.externalMoney().openRefunds().isEmpty()
+                && paidMinor - facts.seenBeforeAlreadyPaidMinor()
+                        < facts.refund().amountMinor();
     }
 
     private static boolean isHandledWith(BatchesRecord batch, Refund refund) {

@@ -25,6 +25,7 @@ import dev.refundfence.engine.situation.rules.OfferedDecision;
 import dev.refundfence.engine.situation.rules.Situation;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.engine.types.UnpaidItem;
+import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.IntakeResult;
@@ -189,6 +190,52 @@ class SituationsTest {
             assertThat(situation.actions()).isSubsetOf(Action.MARK_HANDLED);
             assertThat(situation.decisions()).isEmpty();
         });
+    }
+
+    @Test
+    void refund_covered_with_an_open_refund_is_not_paid_yet_and_keeps_a_step() {
+        long job = desk.inReview();
+        desk.outside(desk.paymentOf(job), 1_000, true);
+        desk.apply(desk.proposal(job, Resolution.ALREADY_PAID));
+        ValidRefundRequest difference = StoreFixture.request(desk.paymentOf(job), 500);
+        store.engine.refunds.request(difference, new RequestSource.Operator("ann", null, true));
+
+        assertThat(store.situation(job))
+                .extracting(Situation::status, Situation::next)
+                .containsExactly(MoneyStatus.MAYBE_PAID_OTHERWISE, NextStep.CHECK_OTHER_MONEY);
+        assertOffersNoPayment(job);
+    }
+
+    @Test
+    void returned_refund_offers_no_payment_while_a_webhook_says_that_it_was_paid_after_all() {
+        long job = returned();
+        store.storeWebhook(job, new ProviderOutcome.Succeeded("pr-" + job), false);
+
+        assertThat(store.situation(job).status().received()).isEqualTo(MoneyStatus.Received.UNKNOWN);
+        assertOffersNoPayment(job);
+    }
+
+    @Test
+    void possible_duplicate_can_be_sent_once_there_is_no_other_money() {
+        Fence send = store.newClaim();
+        store.writes.forceReview(send, ReviewReason.POSSIBLE_DUPLICATE);
+
+        assertThat(store.situation(send.jobId()).next()).isEqualTo(NextStep.DECIDE);
+        assertThat(store.situation(send.jobId()).decisions())
+                .filteredOn(OfferedDecision::isAnswer)
+                .extracting(OfferedDecision::resolution)
+                .containsExactly(Resolution.SEND_AGAIN);
+    }
+
+    @Test
+    void request_that_is_repeated_after_a_restore_may_have_been_paid() {
+        var by = new ProviderControl.AuditInfo("ann", "restored");
+        store.engine.recovery.start(by);
+        store.engine.recovery.endWithDataLoss(by);
+
+        assertThat(store.situation(store.accepted()))
+                .extracting(Situation::status, Situation::next)
+                .containsExactly(MoneyStatus.RECOVERY_MODE, NextStep.RESUME_SENDS);
     }
 
     private long returned() {

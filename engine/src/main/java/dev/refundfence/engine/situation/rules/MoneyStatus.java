@@ -27,7 +27,7 @@ public enum MoneyStatus implements LowerCaseEnum {
     IN_REVIEW_PENDING(Received.ON_ITS_WAY),
     OUTCOME_UNKNOWN(Received.UNKNOWN),
     IN_REVIEW_UNKNOWN(Received.UNKNOWN),
-    /** Recovery mode is on, so the database may have lost the record of a send. */
+    /** Recovery mode is on, or sends are still paused after it, so the database may have lost the record of a send. */
     RECOVERY_MODE(Received.UNKNOWN),
     REPORTED_PAID(Received.YES),
 

@@ -59,6 +59,10 @@ public record SituationFacts(
         REJECTED_FOR_CHANGED_BALANCE,
         CLOSED_AS_ALREADY_PAID,
         CLOSED_BY_CHARGEBACK,
+        /** The other money covers it only together with a refund that is still open. */
+        COVERED_BY_OPEN_REFUND,
+        /** The caller may have repeated its request after a restore, which has lost the record of its send. */
+        MAY_REPEAT_LOST_REQUEST,
         /** See {@link DecisionFacts#mayBePaidByUnseenMoney}. */
         MAY_BE_PAID_BY_UNSEEN_MONEY
     }
@@ -152,9 +156,11 @@ public record SituationFacts(
 
     /** The payment's other refunds, chargebacks and manual payouts that were reported, and are not confirmed yet. */
     Stream<Outflow> unconfirmedOtherMoney() {
-        return review.external().outflows().stream()
-                .map(PaymentBooks.OutflowEntry::outflow)
-                .filter(other -> !other.isConfirmed());
+        return otherMoney().filter(other -> !other.isConfirmed());
+    }
+
+    Stream<Outflow> otherMoney() {
+        return review.external().outflows().stream().map(PaymentBooks.OutflowEntry::outflow);
     }
 
     /** The provider's newest answer, if it says "pending". Unverified webhooks may arrive late, and failed calls say nothing new. */

@@ -48,6 +48,12 @@ record StatusRules(SituationFacts facts) {
         if (facts.own(OutflowKind.REFUND).anyMatch(StatusRules::isReportedAsFailed)) {
             return MoneyStatus.OUTCOME_UNKNOWN;
         }
+        // For example, the shop has declared an earlier refund that the provider is still processing.
+        if (!facts.hasCompletedPayout()
+                && facts.own(OutflowKind.REFUND)
+                        .anyMatch(own -> own.isPending() || (own.isHistory() && own.mayHaveBeenReturned()))) {
+            return MoneyStatus.PENDING;
+        }
         boolean differs = hasCase(CaseReason.RECORDED_REFUND_MISMATCH) || hasCase(CaseReason.SUCCEEDED_AFTER_FAILED);
         return differs && facts.hasCompletedPayout() ? MoneyStatus.REPORTED_PAID : recorded;
     }
@@ -59,9 +65,19 @@ record StatusRules(SituationFacts facts) {
 
     private MoneyStatus ofPaidAnotherWay() {
         if (facts.has(Mark.CLOSED_AS_ALREADY_PAID)) {
-            return facts.review().shortfallMinor() > 0 ? MoneyStatus.PARTLY_PAID : MoneyStatus.ALREADY_PAID;
+            return ofAlreadyPaid();
         }
         return facts.has(Mark.CLOSED_BY_CHARGEBACK) ? MoneyStatus.CHARGED_BACK : MoneyStatus.TRANSFERRED;
+    }
+
+    private MoneyStatus ofAlreadyPaid() {
+        if (facts.otherMoney().anyMatch(StatusRules::isReportedAsFailed)) {
+            return MoneyStatus.OUTCOME_UNKNOWN;
+        }
+        if (facts.review().shortfallMinor() > 0) {
+            return MoneyStatus.PARTLY_PAID;
+        }
+        return facts.has(Mark.COVERED_BY_OPEN_REFUND) ? MoneyStatus.MAYBE_PAID_OTHERWISE : MoneyStatus.ALREADY_PAID;
     }
 
     /** For a refund that is stored as failed, returned or cancelled. */
@@ -74,6 +90,10 @@ record StatusRules(SituationFacts facts) {
         }
         if (facts.hasOwn(OutflowKind.TRANSFER)) {
             return ofTransfer();
+        }
+        // A webhook or a file says that the failed refund was paid after all, and a lookup has yet to verify that.
+        if (facts.review().outflows().stream().anyMatch(own -> own.outflow().isReversedButContradicted())) {
+            return MoneyStatus.OUTCOME_UNKNOWN;
         }
         SituationFacts.Replacement replacement = facts.effectiveReplacement();
         if (replacement != null) {
@@ -116,6 +136,14 @@ record StatusRules(SituationFacts facts) {
             return facts.isInReview() ? MoneyStatus.IN_REVIEW_PENDING : ofPending();
         }
         if (!waitsAfterRejection && mayBePaid()) {
+            return facts.isInReview() ? MoneyStatus.IN_REVIEW_UNKNOWN : MoneyStatus.OUTCOME_UNKNOWN;
+        }
+        if (facts.has(Mark.MAY_REPEAT_LOST_REQUEST) && facts.has(Mark.SENDS_PAUSED)) {
+            return MoneyStatus.RECOVERY_MODE;
+        }
+        // Money that looks like somebody else's may be the lost send's payout.
+        if (facts.has(Mark.MAY_REPEAT_LOST_REQUEST)
+                && facts.otherMoney().anyMatch(other -> other.paysRefundId() == null)) {
             return facts.isInReview() ? MoneyStatus.IN_REVIEW_UNKNOWN : MoneyStatus.OUTCOME_UNKNOWN;
         }
         if (facts.has(Mark.BATCH_CANCELLED)) {
@@ -172,7 +200,13 @@ record StatusRules(SituationFacts facts) {
     private boolean isPending() {
         return facts.reviewReason() != ReviewReason.OUTCOME_UNKNOWN
                 && (facts.confirmedPayouts().anyMatch(Outflow::isPending)
-                        || facts.pendingAnswer().isPresent());
+                        || (facts.pendingAnswer().isPresent() && !hasOnlyFailedPayouts()));
+    }
+
+    /** A webhook or a lookup can say so while the provider's last answer to the refund's own worker is still "pending". */
+    private boolean hasOnlyFailedPayouts() {
+        return !facts.review().outflows().isEmpty()
+                && facts.own(OutflowKind.REFUND).allMatch(StatusRules::isReportedAsFailed);
     }
 
     /** Whether the provider has proven that it rejected the refund, and we have not sent it since without an answer. */

@@ -107,13 +107,17 @@ record StepRules(SituationFacts facts, MoneyStatus status) {
     }
 
     private NextStep stepInReview(ReviewReason reason) {
-        if (reason == ReviewReason.POSSIBLE_DUPLICATE && !facts.review().possibleDuplicate()) {
+        if (reason == ReviewReason.POSSIBLE_DUPLICATE
+                && !facts.review().possibleDuplicate()
+                && facts.otherMoney()
+                        .anyMatch(
+                                other -> !other.isConfirmed() || other.status().hasContradictingHint())) {
             return NextStep.CONFIRM_OTHER_MONEY;
         }
         if (facts.waitsForFunds()) {
             return NextStep.ADD_FUNDS;
         }
-        if (Answers.to(reason).stream().anyMatch(this::isOffered)) {
+        if (answersTo(reason).stream().anyMatch(this::isOffered)) {
             return NextStep.DECIDE;
         }
         // Nothing is offered if this instance does not know the provider, and an engineer must configure it.
@@ -135,7 +139,7 @@ record StepRules(SituationFacts facts, MoneyStatus status) {
         }
         return switch (status) {
             case DELAYED -> NextStep.WAIT_FOR_RETRY;
-            case PAUSED -> NextStep.RESUME_SENDS;
+            case PAUSED, RECOVERY_MODE -> NextStep.RESUME_SENDS;
             case AWAITING_BANK_DETAILS -> NextStep.REMIND_CUSTOMER;
             case MAYBE_PAID_OTHERWISE -> NextStep.WAIT_FOR_OTHER_MONEY;
             default -> NextStep.WAIT;
@@ -143,8 +147,11 @@ record StepRules(SituationFacts facts, MoneyStatus status) {
     }
 
     private NextStep stepOfClosed() {
+        if (status == MoneyStatus.MAYBE_PAID_OTHERWISE && !facts.hasEndedUnpaid() && !facts.needsFollowUp()) {
+            return NextStep.WAIT;
+        }
         return switch (status) {
-            case OUTCOME_UNKNOWN, IN_REVIEW_UNKNOWN -> NextStep.WAIT;
+            case OUTCOME_UNKNOWN, IN_REVIEW_UNKNOWN, PENDING -> NextStep.WAIT;
             case REPLACED -> NextStep.SEE_NEW_REFUND;
             case MAYBE_PAID_OTHERWISE ->
                 facts.unconfirmedOtherMoney().findAny().isPresent()
@@ -158,7 +165,9 @@ record StepRules(SituationFacts facts, MoneyStatus status) {
             case ENDED_AND_DISPUTED -> ifRefundable(NextStep.REFUND_AFTER_DISPUTE);
             case CANCELLED -> facts.needsFollowUp() ? ifRefundable(NextStep.REFUND_ANEW) : NextStep.NONE;
             case PARTLY_PAID -> facts.needsFollowUp() ? ifRefundable(NextStep.REFUND_DIFFERENCE) : NextStep.NONE;
-            default -> NextStep.NONE;
+            // For example, somebody has refunded the difference without starting from this refund, so it is still
+            // listed.
+            default -> facts.needsFollowUp() ? NextStep.CHECK_OTHER_MONEY : NextStep.NONE;
         };
     }
 
@@ -231,8 +240,15 @@ record StepRules(SituationFacts facts, MoneyStatus status) {
             case RECORD_AS_REFUNDED -> List.of(Resolution.CONFIRM_SUCCEEDED);
             case RECORD_AS_PAID_OUT, SETTLE_PAYOUT -> List.of(Resolution.PAID_ANOTHER_WAY);
             case DECIDE_LATER -> List.of(Resolution.LOOK_UP_AGAIN);
-            default -> review == null ? List.of(Resolution.values()) : Answers.to(review);
+            default -> review == null ? List.of(Resolution.values()) : answersTo(review);
         };
+    }
+
+    /** The other money may be gone by now, as after a dispute that was won. The refund can then simply be sent. */
+    private List<Resolution> answersTo(ReviewReason reason) {
+        return reason == ReviewReason.POSSIBLE_DUPLICATE && !facts.review().possibleDuplicate()
+                ? List.of(Resolution.SEND_AGAIN, Resolution.ALREADY_PAID, Resolution.BOTH_OWED)
+                : Answers.to(reason);
     }
 
     private OfferedDecision toDecision(ReviewState.Choice choice, boolean isAnswer) {
