@@ -24,6 +24,7 @@ CREATE TABLE money_movements (
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 
 CREATE INDEX ix_money_movements_recorded ON money_movements (recorded_at);
+CREATE INDEX ix_money_movements_caller ON money_movements (caller, recorded_at);
 CREATE INDEX ix_money_movements_occurred ON money_movements (occurred_at);
 CREATE INDEX ix_money_movements_outflow ON money_movements (outflow_id);
 CREATE INDEX ix_money_movements_payment ON money_movements (caller, payment_id, job_id);
@@ -32,9 +33,10 @@ CREATE INDEX ix_money_movements_unrequested ON money_movements (unrequested_mino
 /* [jooq ignore start] */
 -- The money that earlier versions recorded. An outflow has up to three steps:
 --  1. it was paid, and
---  2. it came back, or was dismissed. A refund of ours that failed without ever succeeding has neither step;
+--  2. it came back, or was dismissed. A refund that failed without ever succeeding has neither step;
 --  3. it counts now.
 -- An outflow keeps only its latest times. If a returned refund was paid after all, refund_transitions has the earlier ones.
+-- The transaction that records a return reads the clock for the refund before it does so for the outflow, hence the five seconds.
 INSERT INTO money_movements
     (outflow_id, kind, type, caller, payment_id, job_id, amount_minor, currency, unrequested_minor, recorded_at, occurred_at)
 SELECT id, movement_kind,
@@ -65,11 +67,15 @@ FROM (
             IF(o.source IN ('history', 'caller'), o.confirmed_at, COALESCE(o.booked_at, o.confirmed_at)) AS paid_at,
             COALESCE(o.reversed_at, r.returned_at, o.counted_at) AS ended_at,
             o.state <> 'confirmed' AND (o.job_id IS NULL OR o.kind <> 'refund' OR o.booked_at IS NOT NULL
-                OR o.reversed_at BETWEEN r.succeeded_at AND r.returned_at) AS has_come_back,
+                OR o.reversed_at BETWEEN r.succeeded_at AND r.returned_at + INTERVAL 5 SECOND)
+                AND NOT (o.job_id IS NULL AND o.kind = 'refund' AND o.proven <=> 'failed' AND (
+                    SELECT MAX(seen.outcome = 'pending') AND NOT MAX(seen.outcome = 'succeeded') FROM provider_observations seen
+                    WHERE seen.provider = o.provider AND seen.provider_account = o.provider_account
+                        AND seen.provider_refund_id = o.reference) IS TRUE) AS has_come_back,
             (o.state = 'confirmed' AND o.booked_at IS NOT NULL AND o.confirmed_at > r.returned_at AND NOT EXISTS (
                 SELECT 1 FROM outflows other
                 WHERE other.caller = o.caller AND other.payment_id = o.payment_id AND other.job_id = o.job_id
-                    AND other.reversed_at BETWEEN r.succeeded_at AND r.returned_at)) IS TRUE AS is_paid_again
+                    AND other.reversed_at BETWEEN r.succeeded_at AND r.returned_at + INTERVAL 5 SECOND)) IS TRUE AS is_paid_again
         FROM outflows o
         LEFT JOIN refund_jobs j ON j.id = o.job_id
         LEFT JOIN (

@@ -113,8 +113,8 @@ class ScaleTest {
         pages.put("alerts", counts::alerts);
         pages.put("providers' calls", counts::callsByHour);
         pages.put("a refund's situation", () -> engine.situations.find(Scope.ALL, key));
-        pages.put("a refund", () -> engine.refundQueries.details(key));
-        pages.put("a payment", () -> engine.paymentQueries.details("shop", "unknown-a-7"));
+        pages.put("a refund", () -> engine.refundQueries.details(Scope.ALL, key));
+        pages.put("a payment", () -> engine.paymentQueries.details(Scope.ALL, "shop", "unknown-a-7"));
         pages.put(
                 "audit log", () -> engine.auditLog.page(new AuditLog.Filter(null, null, null, null, null), null, PAGE));
         for (RefundFilter filter : List.of(

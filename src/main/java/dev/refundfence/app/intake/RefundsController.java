@@ -246,7 +246,8 @@ class RefundsController {
     @GetMapping("/{operationKey}/history")
     @Operation(operationId = "getRefundHistory", summary = "Get a refund's state changes, calls and evidence")
     HistoryResponse showHistory(Principal caller, @PathVariable String operationKey) {
-        RefundDetails details = queries.details(parseKey(caller.getName(), operationKey));
+        RefundKey key = parseKey(caller.getName(), operationKey);
+        RefundDetails details = queries.details(Scope.of(key.caller()), key);
         return HistoryResponse.of(orNotFound(details, operationKey));
     }
 

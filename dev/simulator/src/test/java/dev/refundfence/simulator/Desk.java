@@ -336,7 +336,7 @@ final class Desk {
     /** Approves or rejects a refund that is held for that. Returns whether it was. */
     boolean answerRequest(Request request, boolean approve) {
         product.tick();
-        RefundDetails details = engine.refundQueries.details(Product.key(request));
+        RefundDetails details = engine.refundQueries.details(Scope.ALL, Product.key(request));
         if (details == null || details.hold() != HoldReason.APPROVAL) {
             return false;
         }

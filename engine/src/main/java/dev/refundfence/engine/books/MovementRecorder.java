@@ -46,7 +46,7 @@ public final class MovementRecorder {
 
     private MovementRecorder() {}
 
-    /** An outflow whose movements do not add up to what it counts for. The amounts are minor units. */
+    /** An outflow whose last movement differs from what it counts for. The amounts are minor units. */
     public record Mismatch(long outflowId, String reference, long countedMinor, long listedMinor) {}
 
     /** For an ordinary refund, whose outflow this transaction's previous statement has inserted. Takes one statement. */

@@ -60,7 +60,8 @@ public record DailyRefundTotals(Transactions transactions) {
     }
 
     private static Day paid(Tx tx, Scope scope, Instant from, Instant until) {
-        Table<?> newest = DSL.selectFrom(Movements.BY_TIME)
+        String index = scope.isLimited() ? "ix_money_movements_caller" : "ix_money_movements_recorded";
+        Table<?> newest = DSL.selectFrom(MONEY_MOVEMENTS.forceIndex(index))
                 .where(within(MONEY_MOVEMENTS.RECORDED_AT, from, until), scope.includes(MONEY_MOVEMENTS.CALLER))
                 .orderBy(MONEY_MOVEMENTS.RECORDED_AT.desc())
                 .limit(MAX_COUNTED)

@@ -9,6 +9,7 @@ import dev.refundfence.engine.books.DisputeReports;
 import dev.refundfence.engine.books.PaymentTables;
 import dev.refundfence.engine.books.Payments.StoredPayment;
 import dev.refundfence.engine.db.DatabaseClock;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.db.Tx;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
@@ -41,9 +42,10 @@ public record PaymentQueries(Transactions transactions) {
     }
 
     /** Null if this caller has no such payment. */
-    public @Nullable Details details(String caller, String paymentId) {
+    public @Nullable Details details(Scope scope, String caller, String paymentId) {
         return transactions.read(tx -> {
-            PaymentsRecord payment = tx.fetchOne(PAYMENTS, PaymentTables.isPayment(caller, paymentId));
+            PaymentsRecord payment =
+                    tx.fetchOne(PAYMENTS, PaymentTables.isPayment(caller, paymentId), scope.includes(PAYMENTS.CALLER));
             return payment == null
                     ? null
                     : new Details(

@@ -166,9 +166,9 @@ public record RefundQueries(Transactions transactions) {
     }
 
     /** Null if there is no such refund. */
-    public @Nullable RefundDetails details(RefundKey key) {
+    public @Nullable RefundDetails details(Scope scope, RefundKey key) {
         return transactions.read(tx -> {
-            Refund refund = Jobs.find(tx, key);
+            Refund refund = scope.includes(key.caller().value()) ? Jobs.find(tx, key) : null;
             return refund == null ? null : details(tx, refund);
         });
     }

@@ -35,6 +35,7 @@ import dev.refundfence.engine.review.rules.Subject;
 import dev.refundfence.engine.schema.tables.records.DisputeReportsRecord;
 import dev.refundfence.engine.schema.tables.records.OutflowsRecord;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
+import dev.refundfence.engine.schema.tables.records.ReviewResolutionsRecord;
 import dev.refundfence.engine.types.HoldReason;
 import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.ProposalStatus;
@@ -264,8 +265,12 @@ final class DecisionFactsReader {
                 history.observations().size(),
                 !history.unread().isEmpty(),
                 related.isWaived(row),
-                related.seenMinorOfLatest(row, Resolution.BOTH_OWED),
-                related.seenMinorOfLatest(row, Resolution.ALREADY_PAID),
+                related.latestApplied(row, Resolution.BOTH_OWED)
+                        .map(answer -> new RefundUnderReview.BothOwed(answer.getSeenMinor(), answer.getAppliedAt()))
+                        .orElse(RefundUnderReview.BothOwed.NEVER),
+                related.latestApplied(row, Resolution.ALREADY_PAID)
+                        .map(ReviewResolutionsRecord::getSeenMinor)
+                        .orElse(0L),
                 toApproval(row, related));
     }
 

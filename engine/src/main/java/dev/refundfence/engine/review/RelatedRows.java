@@ -26,6 +26,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -164,14 +165,13 @@ final class RelatedRows {
                 .orElse(null);
     }
 
-    /** The {@code seen_minor} of the refund's latest applied decision of this kind; 0 if there is none. */
-    long seenMinorOfLatest(Refund refund, Resolution resolution) {
+    /** The refund's latest applied decision of this kind. */
+    Optional<ReviewResolutionsRecord> latestApplied(Refund refund, Resolution resolution) {
         return resolutionsByPayment.getOrDefault(refund.paymentId(), List.of()).stream()
                 .filter(row -> Objects.equals(row.getJobId(), refund.id()))
                 .filter(row -> row.getResolution() == resolution && row.getStatus() == ProposalStatus.APPLIED)
                 .max(Comparator.comparing(ReviewResolutionsRecord::getId))
-                .map(ReviewResolutionsRecord::getSeenMinor)
-                .orElse(0L);
+                .filter(row -> row.getSeenMinor() != null);
     }
 
     boolean isWaived(Refund refund) {

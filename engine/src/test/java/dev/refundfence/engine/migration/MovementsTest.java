@@ -68,6 +68,7 @@ class MovementsTest {
         expected.put(
                 after(payment -> report(payment, 700, Status.PENDING, Status.SUCCEEDED, Status.FAILED)),
                 "paid external_refund 700, returned external_refund -700");
+        expected.put(after(payment -> report(payment, 700, Status.PENDING, Status.FAILED)), "");
         expected.put(after(payment -> desk.dispute(payment, Dispute.Status.OPEN)), "");
         expected.put(
                 after(payment -> {

@@ -3,6 +3,7 @@ package dev.refundfence.engine.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.review.ReviewFixture;
 import dev.refundfence.provider.Dispute;
 import org.junit.jupiter.api.AutoClose;
@@ -22,12 +23,12 @@ class PaymentQueriesTest {
         new ReviewFixture(store).dispute(payment, Dispute.Status.OPEN);
         PaymentQueries queries = store.engine.paymentQueries;
 
-        PaymentQueries.Details details = queries.details("shop", payment);
+        PaymentQueries.Details details = queries.details(Scope.ALL, "shop", payment);
 
         assertThat(details.stored().externalMinor()).isEqualTo(750L);
         assertThat(details.disputes())
                 .extracting(report -> report.amount().minor())
                 .containsExactly(1_500L);
-        assertThat(queries.details("another", payment)).isNull();
+        assertThat(queries.details(Scope.ALL, "another", payment)).isNull();
     }
 }

@@ -202,7 +202,7 @@ class ReviewsTest {
         store.storeWebhook(fence.jobId(), StoreFixture.succeeded(fence), false);
         ExpectedVersion review = store.moveToReview(fence);
         desk.apply(desk.proposal(review.jobId(), CONFIRM_SUCCEEDED));
-        RefundDetails file = refunds.details(store.rows.key(review.jobId()));
+        RefundDetails file = refunds.details(Scope.ALL, store.rows.key(review.jobId()));
         assertThat(file.refund().state()).isEqualTo(RefundState.SUCCEEDED);
         assertThat(file.claims())
                 .singleElement()
@@ -219,7 +219,7 @@ class ReviewsTest {
             assertThat(resolved.proposedBy()).isEqualTo("ann");
             assertThat(resolved.appliedAt()).isNotNull();
         });
-        assertThat(refunds.details(new RefundKey(StoreFixture.SHOP, new OperationKey("nobody-asked"))))
+        assertThat(refunds.details(Scope.ALL, new RefundKey(StoreFixture.SHOP, new OperationKey("nobody-asked"))))
                 .isNull();
     }
 
@@ -227,7 +227,7 @@ class ReviewsTest {
     void refund_details_mark_unprocessed_webhook_as_unread() {
         Fence fence = store.newStartedSend();
         store.storeWebhook(fence.jobId(), StoreFixture.succeeded(fence), false);
-        assertThat(refunds.details(store.rows.key(fence.jobId())).evidence())
+        assertThat(refunds.details(Scope.ALL, store.rows.key(fence.jobId())).evidence())
                 .singleElement()
                 .satisfies(heard -> assertThat(heard.unread()).isTrue());
     }

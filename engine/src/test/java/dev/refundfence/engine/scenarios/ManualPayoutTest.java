@@ -97,8 +97,7 @@ class ManualPayoutTest extends ReadablePayment {
         assertTransferIsRejected(job, Obstacle.MAY_BE_PAID);
 
         confirm(OutflowKind.TRANSFER);
-        assertThat(books.resolve(job, Resolution.PAID_ANOTHER_WAY, Details.NONE))
-                .isInstanceOf(ResolutionResult.Applied.class);
+        assertThat(store.rows.job(job).getState()).isEqualTo(RefundState.PAID_ANOTHER_WAY);
     }
 
     @Test

@@ -145,7 +145,10 @@ class SituationsTest {
                 .isEmpty();
         assertThat(store.engine.rejections.ofProposer(Scope.of(Set.of("outlet")), "ann", Instant.EPOCH))
                 .isEmpty();
-        assertThat(store.engine.refundQueries.details(store.rows.key(job)).resolutions())
+        assertThat(store.engine
+                        .refundQueries
+                        .details(Scope.ALL, store.rows.key(job))
+                        .resolutions())
                 .extracting(RefundDetails.ResolutionRow::rejection)
                 .containsExactly("no ticket");
     }

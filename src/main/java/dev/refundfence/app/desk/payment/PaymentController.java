@@ -128,7 +128,11 @@ class PaymentController {
             RedirectAttributes redirect) {
         Subject.OfPayment payment = paymentSubject(caller, id);
         DecisionForm form = DecisionForm.of(fields);
-        String currency = detailsOrThrow(payment).stored().payment().captured().currency();
+        String currency = detailsOrThrow(user.scope(), payment)
+                .stored()
+                .payment()
+                .captured()
+                .currency();
         try {
             ReviewService.Outcome outcome = form.asAnnounced(service)
                     .applyOrPropose(
@@ -164,7 +168,7 @@ class PaymentController {
         }
         // Lines before refunds, so that a line that becomes a refund in between is not missing from both.
         LineSearch.Matches batchLines = lines.ofPayment(user.scope(), payment.caller(), payment.paymentId());
-        PaymentQueries.Details details = detailsOrThrow(payment);
+        PaymentQueries.Details details = detailsOrThrow(user.scope(), payment);
         List<RejectedRequests.RejectedRequest> rejections = rejectedRequests.ofPayment(
                 user.scope(),
                 payment.caller().value(),
@@ -304,8 +308,9 @@ class PaymentController {
         return new Subject.OfPayment(new Caller(caller), id);
     }
 
-    private PaymentQueries.Details detailsOrThrow(Subject.OfPayment payment) {
-        PaymentQueries.Details details = payments.details(payment.caller().value(), payment.paymentId());
+    private PaymentQueries.Details detailsOrThrow(Scope scope, Subject.OfPayment payment) {
+        PaymentQueries.Details details =
+                payments.details(scope, payment.caller().value(), payment.paymentId());
         if (details == null) {
             throw notFound();
         }

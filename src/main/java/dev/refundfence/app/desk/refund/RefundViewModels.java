@@ -63,7 +63,7 @@ public final class RefundViewModels {
         if (situation == null) {
             throw notFound();
         }
-        RefundDetails details = Objects.requireNonNull(refunds.details(key), "refunds are never deleted");
+        RefundDetails details = Objects.requireNonNull(refunds.details(user.scope(), key), "refunds are never deleted");
         Background background = background(user.scope(), key);
         RefundDetails.Refund refund = details.refund();
         List<Timeline.Event> others = Timeline.otherRefunds(

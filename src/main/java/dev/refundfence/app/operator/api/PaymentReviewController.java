@@ -123,8 +123,8 @@ class PaymentReviewController {
         // Read the version before the details. A decision must include the current version, so a version that is newer
         // than the details would let an operator decide without having seen the latest change.
         ReviewStateResponse reviewState = ReviewStateResponse.of(service.reviewStateOrThrow(scope, payment));
-        PaymentQueries.Details details =
-                Objects.requireNonNull(payments.details(caller, payment.paymentId()), "payments are never deleted");
+        PaymentQueries.Details details = Objects.requireNonNull(
+                payments.details(scope, caller, payment.paymentId()), "payments are never deleted");
         return new PaymentResponse(
                 Balance.of(details.stored()),
                 details.resolutions().stream()

@@ -178,7 +178,7 @@ class ReviewController {
         // than the details would let an operator decide without having seen the latest change.
         ReviewStateResponse reviewState =
                 ReviewStateResponse.of(service.reviewStateOrThrow(scope, new Subject.OfRefund(key)));
-        RefundDetails details = Objects.requireNonNull(queries.details(key), "refunds are never deleted");
+        RefundDetails details = Objects.requireNonNull(queries.details(scope, key), "refunds are never deleted");
         return new RefundResponse(
                 RefundHistoryResponse.of(details),
                 Objects.requireNonNull(queries.find(scope, key)).sentFields(),
@@ -192,11 +192,12 @@ class ReviewController {
     @PostMapping("/refunds/{caller}/{operationKey}/cancel")
     @PreAuthorize("hasRole('REVIEWER')")
     @CallerScoped
-    CancelResponse cancelRefund(@PathVariable String caller, @PathVariable String operationKey, Principal operator) {
+    CancelResponse cancelRefund(
+            Scope scope, @PathVariable String caller, @PathVariable String operationKey, Principal operator) {
         RefundKey key = parseRefundKey(caller, operationKey);
         return switch (refunds.cancel(key, new Canceller.Operator(operator.getName()))) {
-            case CancellationResult.Cancelled cancelled -> toCancelResponse(key);
-            case CancellationResult.CancelledBeforeRequest withdrawnLine -> toCancelResponse(key);
+            case CancellationResult.Cancelled cancelled -> toCancelResponse(scope, key);
+            case CancellationResult.CancelledBeforeRequest withdrawnLine -> toCancelResponse(scope, key);
             case CancellationResult.AlreadySent begun ->
                 throw new ProblemException(
                         OperatorProblem.ALREADY_SENT,
@@ -216,8 +217,8 @@ class ReviewController {
         };
     }
 
-    private CancelResponse toCancelResponse(RefundKey key) {
-        RefundDetails details = queries.details(key);
+    private CancelResponse toCancelResponse(Scope scope, RefundKey key) {
+        RefundDetails details = queries.details(scope, key);
         return new CancelResponse(
                 key.operationKey().value(),
                 RefundState.CANCELLED.word(),

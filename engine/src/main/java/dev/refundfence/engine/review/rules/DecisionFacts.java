@@ -132,7 +132,33 @@ public record DecisionFacts(
      * external money until operators choose {@code both_owed}.
      */
     PaymentBooks booksOfManualPayout() {
-        return books.withManualPayoutOf(refund(), reviewed().bothOwedMinor());
+        return books.withManualPayoutOf(refund(), bothOwedMinor());
+    }
+
+    /**
+     * What is left of the money about which operators have answered {@code both_owed}. For example, they answer it about an open refund of
+     * 100.00, which then fails. The answer must not cover a later refund of 30.00, which they have never seen.
+     */
+    private long bothOwedMinor() {
+        RefundUnderReview.BothOwed answer = reviewed().bothOwed();
+        if (answer.minor() == 0) {
+            return 0;
+        }
+        PaymentBooks payout = books.withManualPayoutOf(refund(), 0);
+        DuplicateRule.ExternalMoney external =
+                payout.duplicateRule().externalTo(payout.refund(reviewed().id()));
+        long paidLaterMinor = external.outflows().stream()
+                .filter(outflow -> (outflow.paysRefundId() == null
+                                ? Objects.requireNonNull(outflow.countedAt())
+                                : books.refund(outflow.paysRefundId()).createdAt())
+                        .isAfter(answer.at()))
+                .mapToLong(books::countedMinor)
+                .sum();
+        long requestedLaterMinor = external.openRefunds().stream()
+                .filter(open -> open.createdAt().isAfter(answer.at()))
+                .mapToLong(PaymentBooks.Refund::amountMinor)
+                .sum();
+        return Math.clamp(external.minor() - paidLaterMinor - requestedLaterMinor, 0, answer.minor());
     }
 
     public long unseenByManualPayoutMinor() {
@@ -206,7 +232,7 @@ public record DecisionFacts(
                         && !other.rejected())
                 .mapToLong(PaymentBooks.Refund::amountMinor)
                 .sum();
-        long seenMinor = Math.max(reviewed().bothOwedMinor(), own.seenMinor() + earlierMinor);
+        long seenMinor = Math.max(bothOwedMinor(), own.seenMinor() + earlierMinor);
         return DuplicateRule.isPossibleDuplicate(
                 externalMoneyOfNextPayout().minor() - seenMinor,
                 own.amountMinor(),

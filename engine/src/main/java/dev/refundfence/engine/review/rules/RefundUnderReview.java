@@ -2,6 +2,7 @@ package dev.refundfence.engine.review.rules;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.provider.ReviewReason;
+import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param reportCount how many responses, webhooks and settlement lines about the refund are stored
  * @param hasUnreadEvidence whether there is a report that no worker has evaluated yet
  * @param isWaived whether the refund has failed or come back, and its requester has said that it is no longer owed
- * @param bothOwedMinor the external money about which operators have last answered {@code both_owed}; 0 if they have not
+ * @param bothOwed the last time that operators answered {@code both_owed}
  * @param seenAtAlreadyPaidMinor what the refund had seen when operators last answered {@code already_paid}; 0 if they have not
  */
 public record RefundUnderReview(
@@ -29,9 +30,14 @@ public record RefundUnderReview(
         int reportCount,
         boolean hasUnreadEvidence,
         boolean isWaived,
-        long bothOwedMinor,
+        BothOwed bothOwed,
         long seenAtAlreadyPaidMinor,
         Approval approval) {
+
+    /** The external money about which operators have answered {@code both_owed}, and when. */
+    public record BothOwed(long minor, Instant at) {
+        public static final BothOwed NEVER = new BothOwed(0, Instant.EPOCH);
+    }
 
     /**
      * Where the approval of the refund request stands.
