@@ -217,7 +217,10 @@ final class Desk {
     /** Returns whether the refund has left the inbox. */
     boolean markHandled(Request request) {
         product.tick();
-        long id = engine.refundQueries.details(Product.key(request)).refund().id();
+        long id = engine.refundQueries
+                .details(Scope.ALL, Product.key(request))
+                .refund()
+                .id();
         return engine.workList.markHandled(Scope.ALL, List.of(id), FIRST, "nothing more is owed") == 1;
     }
 

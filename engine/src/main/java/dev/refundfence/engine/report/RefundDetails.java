@@ -74,7 +74,8 @@ public record RefundDetails(
             Instant updatedAt,
             @Nullable Instant closedAt,
             @Nullable Long batchId,
-            boolean withoutReversal) {
+            boolean withoutReversal,
+            boolean hasOpenCase) {
 
         public RefundKey key() {
             return new RefundKey(new Caller(caller), new OperationKey(operationKey));

@@ -1,5 +1,6 @@
 package dev.refundfence.engine.report;
 
+import static dev.refundfence.engine.schema.Tables.CASES;
 import static dev.refundfence.engine.schema.Tables.PAYMENTS;
 import static dev.refundfence.engine.schema.Tables.PROVIDER_OBSERVATIONS;
 import static dev.refundfence.engine.schema.Tables.REFUND_ATTEMPTS;
@@ -60,6 +61,16 @@ public record RefundQueries(Transactions transactions) {
 
     private static final Field<Long> REFUNDABLE_MINOR =
             Transitions.refundableMinorAtRejection().as("refundable_minor");
+
+    private static final Field<Boolean> HAS_OPEN_CASE = DSL.field(DSL.field(DSL.selectCount()
+                            .from(CASES.forceIndex("uk_cases_once"))
+                            .where(
+                                    CASES.CALLER.eq(REFUND_JOBS.CALLER),
+                                    CASES.PAYMENT_ID.eq(REFUND_JOBS.PAYMENT_ID),
+                                    CASES.JOB_ID.eq(REFUND_JOBS.ID),
+                                    CASES.ACCEPTED.isFalse()))
+                    .gt(0))
+            .as("has_open_case");
 
     private static final Field<String> SECOND_PAYMENT_ID = DSL.field(DSL.select(PAYMENTS.SECOND_ID)
                     .from(PAYMENTS)
@@ -148,7 +159,8 @@ public record RefundQueries(Transactions transactions) {
     static SelectSelectStep<Record> selectRefund(Tx tx) {
         Field<?>[] columns = REFUND_JOBS.fields().clone();
         columns[REFUND_JOBS.indexOf(REFUND_JOBS.FAILURE_CODE)] = ReportedFailureCode.FIELD;
-        return tx.select(columns).select(BANK_REFERENCE.as("bank_reference"), SECOND_PAYMENT_ID, REFUNDABLE_MINOR);
+        return tx.select(columns)
+                .select(BANK_REFERENCE.as("bank_reference"), SECOND_PAYMENT_ID, REFUNDABLE_MINOR, HAS_OPEN_CASE);
     }
 
     static RefundWithExtras toRefundWithExtras(Record row) {

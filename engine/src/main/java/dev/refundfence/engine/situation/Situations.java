@@ -134,6 +134,11 @@ public record Situations(Transactions transactions, ReviewStates reviewStates) {
                 new Money(
                         StoredPayment.of(shown.payment()).refundableMinor(),
                         shown.payment().getCurrency()),
+                refund.state().isClosed()
+                        ? shown.facts()
+                                .unexplainedMinorSince(Objects.requireNonNullElse(
+                                        refund.waiting().since(), refund.updatedAt()))
+                        : 0,
                 replacement(shown.facts().books(), refund, madeFromIt),
                 newest != null && newest.status() == ProposalStatus.WAITING ? newest.id() : null,
                 shown.state());
@@ -194,7 +199,9 @@ public record Situations(Transactions transactions, ReviewStates reviewStates) {
                 .filter(other -> refund.state().isClosed() && refund.state() != RefundState.SUCCEEDED)
                 .filter(other -> madeFromIt != null
                         ? other.id() == madeFromIt
-                        : refund.batchId() != null && other.operationKey().equals(successor))
+                        : refund.batchId() != null
+                                && other.operationKey().equals(successor)
+                                && other.amountMinor() >= refund.amountMinor())
                 .findAny()
                 .map(other -> new SituationFacts.Replacement(other.operationKey(), paidBy(books, other)))
                 .orElse(null);

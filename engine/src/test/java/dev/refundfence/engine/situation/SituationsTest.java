@@ -74,6 +74,30 @@ class SituationsTest {
     }
 
     @Test
+    void small_refund_since_the_return_may_be_a_part_of_it() {
+        long job = returned();
+        desk.outside(desk.paymentOf(job), 500, true);
+
+        assertOffersNoPayment(job);
+        assertThat(store.situation(job))
+                .extracting(Situation::next, Situation::owed)
+                .containsExactly(NextStep.CHECK_OTHER_MONEY, new Money(1_000, "EUR"));
+    }
+
+    @Test
+    void difference_is_not_offered_again_after_the_shop_has_refunded_more() {
+        long job = desk.failed();
+        desk.outside(desk.paymentOf(job), 1_000, true);
+        desk.apply(desk.proposal(job, Resolution.ALREADY_PAID));
+        assertThat(store.situation(job).owed()).isEqualTo(new Money(500, "EUR"));
+        assertThat(store.situation(job).next()).isEqualTo(NextStep.REFUND_DIFFERENCE);
+
+        store.refundIntake.accept(StoreFixture.request(desk.paymentOf(job), 500));
+
+        assertOffersNoPayment(job);
+    }
+
+    @Test
     void handled_refund_is_closed() {
         long job = returned();
         paid(store.accepted(desk.paymentOf(job)));

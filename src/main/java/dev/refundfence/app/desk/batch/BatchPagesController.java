@@ -8,6 +8,7 @@ import dev.refundfence.app.desk.page.Labels;
 import dev.refundfence.app.desk.page.Notice;
 import dev.refundfence.app.desk.provider.ProvidersPageController;
 import dev.refundfence.app.desk.review.InboxController;
+import dev.refundfence.app.desk.review.InboxStep;
 import dev.refundfence.app.operator.CallerScoped;
 import dev.refundfence.app.operator.ProviderService;
 import dev.refundfence.app.operator.ResolutionBody;
@@ -24,6 +25,7 @@ import dev.refundfence.engine.batch.LineWarning;
 import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.dispatch.ProviderControls;
 import dev.refundfence.engine.report.WorkList;
+import dev.refundfence.engine.situation.rules.InboxCause;
 import dev.refundfence.engine.types.BatchPauseReason;
 import dev.refundfence.engine.types.BatchState;
 import dev.refundfence.engine.types.LineVerdict;
@@ -74,6 +76,10 @@ class BatchPagesController {
      * if there is no such page, or the user lacks the role for it.
      */
     record CauseGroup(String cause, int count, @Nullable String form) {
+
+        public InboxStep step() {
+            return InboxStep.of(InboxCause.of(cause));
+        }
 
         static CauseGroup of(BatchReports.CauseCount group, Batch batch, CurrentUser user) {
             String cause = group.cause().equals(WaitsFor.Simple.TOP_UP.word())

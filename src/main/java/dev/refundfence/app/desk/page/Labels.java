@@ -85,6 +85,10 @@ public final class Labels {
 
     /** Selects the message {@code badge.*} for a refund in a list. The refund's own page shows the more exact {@code MoneyStatus}. */
     public static String badge(Refund refund) {
+        // Its stored state is in doubt, for example because its manual payout was dismissed.
+        if (refund.hasOpenCase()) {
+            return RefundState.MANUAL_REVIEW.word();
+        }
 
         if (refund.state() == RefundState.READY && refund.nextRunAt() == null) {
             return "held";

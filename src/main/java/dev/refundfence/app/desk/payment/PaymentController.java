@@ -197,8 +197,8 @@ class PaymentController {
         boolean mayOweLess = isItemGone
                 || !rejections.isEmpty()
                 || listed.stream()
-                        .anyMatch(refund ->
-                                refund.state() == RefundState.FAILED || refund.state() == RefundState.RETURNED);
+                        .anyMatch(refund -> refund.state().isClosed() && refund.state() != RefundState.SUCCEEDED)
+                || !reviewState.cases().isEmpty();
         long usualMinor = item != null
                 ? item.owedMinor()
                 : mayOweLess ? 0 : details.stored().refundableMinor();

@@ -57,7 +57,9 @@ public record RefundSummary(MoneyStatus status, String where, String when, Strin
                 situation.next() == NextStep.DECIDE && situation.status() == MoneyStatus.IN_REVIEW_UNKNOWN
                         ? message("next.may_be_paid")
                         : "",
-                situation.offers(Action.MARK_HANDLED) && cause != InboxCause.FollowUp.BALANCE_CHANGED
+                situation.offers(Action.MARK_HANDLED)
+                                && cause != InboxCause.FollowUp.BALANCE_CHANGED
+                                && situation.next() != NextStep.END_RECOVERY_MODE
                         ? message("next.or_handled")
                         : "");
     }

@@ -50,7 +50,7 @@ public enum InboxStep implements LowerCaseEnum {
     }
 
     /** For a whole group of entries, and for an entry about a payment, which has no situation. */
-    static InboxStep of(InboxCause cause) {
+    public static InboxStep of(InboxCause cause) {
         return switch (cause) {
             case InboxCause.Proposed _ -> APPROVE;
             case InboxCause.Held(HoldReason reason) -> reason == HoldReason.APPROVAL ? APPROVE : HELD;

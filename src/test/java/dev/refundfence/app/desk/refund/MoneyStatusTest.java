@@ -165,7 +165,7 @@ class MoneyStatusTest {
 
     @Test
     void desk_tells_the_operator_if_a_possible_duplicate_is_still_unconfirmed() {
-        SampleRefund refund = inReview(ReviewReason.POSSIBLE_DUPLICATE);
+        SampleRefund refund = inReview(ReviewReason.POSSIBLE_DUPLICATE).withUnconfirmedOtherMoney();
 
         assertThat(refund.summary().nextStep()).contains("not confirmed yet");
         assertThat(refund.withOtherMoney(OutflowKind.REFUND, 1500).summary().nextStep())

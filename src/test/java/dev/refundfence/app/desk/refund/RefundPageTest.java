@@ -157,7 +157,7 @@ class RefundPageTest {
         all.put("provider paused", ready().with(it -> it.marks.add(Mark.SENDS_PAUSED)));
         all.put("batch cancelled", ready().with(it -> it.marks.add(Mark.BATCH_CANCELLED)));
         all.put("declared", new SampleRefund(RefundState.SUCCEEDED).after(TransitionCause.DECLARED, null));
-        all.put("transferred", paidAnotherWay(TransitionCause.MANUAL_PAYOUT));
+        all.put("transferred", paidAnotherWay(TransitionCause.MANUAL_PAYOUT).withUnconfirmed(OutflowKind.TRANSFER));
         all.put("already paid", paidAnotherWay(TransitionCause.ALREADY_PAID).withOtherMoney(OutflowKind.REFUND, 1500));
         all.put("partly paid", paidAnotherWay(TransitionCause.ALREADY_PAID).withOtherMoney(OutflowKind.REFUND, 1000));
         all.put("unknown failure code", failed("a_raw_code"));

@@ -194,6 +194,11 @@ final class SampleRefund {
         return this;
     }
 
+    SampleRefund withUnconfirmedOtherMoney() {
+        external.add(outflow(OutflowKind.REFUND, OutflowState.REPORTED, null, 0, null));
+        return this;
+    }
+
     SampleRefund withCase(CaseReason reason) {
         cases.add(new ReviewState.StoredCase(1, reason, "key", null, 1500, NOW, false));
 
@@ -237,6 +242,7 @@ final class SampleRefund {
                 NOW,
                 null,
                 null,
+                false,
                 false);
         var details = new RefundDetails(
                 refund,
@@ -291,6 +297,7 @@ final class SampleRefund {
                 reports,
                 marks,
                 amount,
+                0,
                 replacement,
                 null,
                 standing));

@@ -8,7 +8,9 @@ import dev.refundfence.app.desk.DeskFixture;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.Reports;
 import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.review.ProposalDetails;
 import dev.refundfence.engine.review.ReviewFixture;
+import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.PaymentHint;
 import dev.refundfence.provider.ReportedRefund;
@@ -71,6 +73,21 @@ class DecisionPagesTest {
     }
 
     @Test
+    void whole_balance_is_not_suggested_after_a_manual_payout_has_bounced() {
+        long refund = desk.failed();
+        var review = new ReviewFixture(store);
+        review.apply(review.proposal(refund, Resolution.PAID_ANOTHER_WAY));
+        long payout = store.reviewState(refund).outflows().getLast().id();
+        review.apply(
+                review.proposal(desk.payment(refund), Resolution.DISMISS_OUTFLOW, ProposalDetails.ofOutflow(payout)));
+
+        assertThat(ann.get(desk.paymentPage(refund)).body())
+                .contains("Needs review")
+                .doesNotContain("value=\"100\"");
+        assertThat(ann.open(desk.page("refund", refund)).offered()).contains("confirm_nothing_moved");
+    }
+
+    @Test
     void operators_can_close_a_failed_refund_if_a_chargeback_paid_the_customer() {
         long refund = desk.failed();
         desk.dispute(refund, Dispute.Status.LOST);
@@ -120,8 +137,9 @@ class DecisionPagesTest {
                         + form.valueStartingWith("desk-"))
                 .send("/desk/payment/refund", "reason", "shipping");
         assertThat(ann.open(page).text())
-                .contains("€15.00 Refunded another way")
-                .doesNotContain("has not been refunded");
+                .as("the difference awaits approval")
+                .contains("Refund in progress: desk-")
+                .doesNotContain("covered it", "Refund the difference");
     }
 
     @Test

@@ -92,7 +92,7 @@ public record Outflow(
     }
 
     /** Whether it is confirmed, and is not an open dispute, which may still be won. */
-    boolean hasLeft() {
+    public boolean hasLeft() {
         return isConfirmed() && !(kind == OutflowKind.DISPUTE && isPending());
     }
 

@@ -474,7 +474,7 @@ public sealed class PaymentBooks permits CompleteBooks {
 
     // The part of the refund's amount that its own outflows do not cover. Money that was paid elsewhere and then
     // assigned to the refund frees no reservation, because our own send may have been executed too.
-    long remainingReservation(Refund refund, Predicate<Outflow> which) {
+    public long remainingReservation(Refund refund, Predicate<Outflow> which) {
         return Math.max(
                 0,
                 refund.amountMinor()

@@ -144,21 +144,40 @@ public record DecisionFacts(
         if (answer.minor() == 0) {
             return 0;
         }
+        return Math.clamp(otherMinorSince(Instant.EPOCH) - otherMinorSince(answer.at()), 0, answer.minor());
+    }
+
+    /**
+     * The money that has left the payment or was requested since this refund ended, except what operators have answered {@code both_owed}
+     * about. However small it is, it may be a part of this refund.
+     */
+    public long unexplainedMinorSince(Instant endedAt) {
+        return otherMinorSince(
+                Collections.max(List.of(endedAt, reviewed().bothOwed().at())));
+    }
+
+    /** Counts every requester's refunds by the time of their request, and other money by the time when we learned of it. */
+    private long otherMinorSince(Instant time) {
         PaymentBooks payout = books.withManualPayoutOf(refund(), 0);
         DuplicateRule.ExternalMoney external =
                 payout.duplicateRule().externalTo(payout.refund(reviewed().id()));
-        long paidLaterMinor = external.outflows().stream()
-                .filter(outflow -> (outflow.paysRefundId() == null
-                                ? Objects.requireNonNull(outflow.countedAt())
-                                : books.refund(outflow.paysRefundId()).createdAt())
-                        .isAfter(answer.at()))
+        long paidMinor = external.outflows().stream()
+                .filter(outflow -> knownSince(outflow).isAfter(time))
                 .mapToLong(books::countedMinor)
                 .sum();
-        long requestedLaterMinor = external.openRefunds().stream()
-                .filter(open -> open.createdAt().isAfter(answer.at()))
-                .mapToLong(PaymentBooks.Refund::amountMinor)
+
+        long requestedMinor = external.openRefunds().stream()
+                .filter(open -> open.createdAt().isAfter(time))
+                .mapToLong(open -> payout.remainingReservation(open, Outflow::hasLeft))
                 .sum();
-        return Math.clamp(external.minor() - paidLaterMinor - requestedLaterMinor, 0, answer.minor());
+        return paidMinor + requestedMinor;
+    }
+
+    private Instant knownSince(Outflow outflow) {
+        Long refundId = outflow.paysRefundId();
+        return refundId == null || outflow.kind() == OutflowKind.TRANSFER
+                ? Objects.requireNonNull(outflow.countedAt())
+                : books.refund(refundId).createdAt();
     }
 
     public long unseenByManualPayoutMinor() {

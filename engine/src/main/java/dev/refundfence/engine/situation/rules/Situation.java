@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param actions what staff can do, if they have the role. Includes the action of {@code next}
  * @param decisions the answers first, and otherwise the safest first
  * @param blocked the decisions that fit the refund but would be rejected now, each with the reason
- * @param owed what a new refund would have to pay, in the payment's currency; zero if nothing is owed, or if the amount is unknown
+ * @param owed the least that a new refund must pay to settle this one, in the payment's currency; zero if nothing is owed, or if the amount is unknown
  * @param replacedBy the operation key of the refund that has taken this one's place; null if none has
  * @param replacesItem whether this refund has taken the place of an inbox item
  * @param warning null if there is nothing to warn of beyond {@code status} and {@code cause}

@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param calls our sends and lookups, oldest first
  * @param reports the provider's responses, webhooks and settlement lines, oldest first
  * @param refundable the payment's refundable balance
+ * @param paidSinceMinor see {@link DecisionFacts#unexplainedMinorSince}; zero while the refund is open
  * @param replacement the newest refund that was made in this one's place; null if there is none
  * @param waitingProposal the ID of the decision that awaits approval, even if it is outdated; null if there is none
  */
@@ -41,6 +42,7 @@ public record SituationFacts(
         List<Observation> reports,
         Set<Mark> marks,
         Money refundable,
+        long paidSinceMinor,
         @Nullable Replacement replacement,
         @Nullable Long waitingProposal,
         ReviewState review) {

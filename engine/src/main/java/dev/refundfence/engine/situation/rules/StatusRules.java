@@ -67,7 +67,11 @@ record StatusRules(SituationFacts facts) {
         if (facts.has(Mark.CLOSED_AS_ALREADY_PAID)) {
             return ofAlreadyPaid();
         }
-        return facts.has(Mark.CLOSED_BY_CHARGEBACK) ? MoneyStatus.CHARGED_BACK : MoneyStatus.TRANSFERRED;
+        if (facts.has(Mark.CLOSED_BY_CHARGEBACK)) {
+            return MoneyStatus.CHARGED_BACK;
+        }
+        // Without its manual payout, operators have accepted that other money has taken that payout's place.
+        return facts.hasOwn(OutflowKind.TRANSFER) ? MoneyStatus.TRANSFERRED : MoneyStatus.ALREADY_PAID;
     }
 
     private MoneyStatus ofAlreadyPaid() {
@@ -106,6 +110,7 @@ record StatusRules(SituationFacts facts) {
             return MoneyStatus.ENDED_AND_DISPUTED;
         }
         boolean mayBePaid = facts.has(Mark.MAY_BE_PAID_BY_UNSEEN_MONEY)
+                || facts.paidSinceMinor() > 0
                 || facts.unconfirmedOtherMoney().findAny().isPresent();
         return mayBePaid ? MoneyStatus.MAYBE_PAID_OTHERWISE : recorded;
     }

@@ -24,7 +24,12 @@ record StepRules(SituationFacts facts, MoneyStatus status) {
 
     Situation situation() {
         NextStep wanted = nextStep();
-        NextStep next = isPossibleNow(wanted.action()) ? wanted : NextStep.END_RECOVERY_MODE;
+        boolean decidesOnPaymentPage = wanted == NextStep.SETTLE_PAYOUT
+                || wanted == NextStep.CONFIRM_OTHER_MONEY
+                || wanted == NextStep.RESOLVE_CASE;
+        NextStep next = isPossibleNow(decidesOnPaymentPage ? Action.DECIDE : wanted.action())
+                ? wanted
+                : NextStep.END_RECOVERY_MODE;
         List<Resolution> answers = answers(next);
         List<OfferedDecision> decisions = choices()
                 .filter(choice -> choice.obstacle() == null)
@@ -164,11 +169,18 @@ record StepRules(SituationFacts facts, MoneyStatus status) {
             case RETURNED -> ifRefundable(NextStep.REFUND_AFTER_RETURN);
             case ENDED_AND_DISPUTED -> ifRefundable(NextStep.REFUND_AFTER_DISPUTE);
             case CANCELLED -> facts.needsFollowUp() ? ifRefundable(NextStep.REFUND_ANEW) : NextStep.NONE;
-            case PARTLY_PAID -> facts.needsFollowUp() ? ifRefundable(NextStep.REFUND_DIFFERENCE) : NextStep.NONE;
+            case PARTLY_PAID -> stepOfPartlyPaid();
             // For example, somebody has refunded the difference without starting from this refund, so it is still
             // listed.
             default -> facts.needsFollowUp() ? NextStep.CHECK_OTHER_MONEY : NextStep.NONE;
         };
+    }
+
+    private NextStep stepOfPartlyPaid() {
+        if (!facts.needsFollowUp()) {
+            return NextStep.NONE;
+        }
+        return facts.paidSinceMinor() > 0 ? NextStep.CHECK_OTHER_MONEY : ifRefundable(NextStep.REFUND_DIFFERENCE);
     }
 
     private NextStep ifRefundable(NextStep newRefund) {
@@ -182,12 +194,17 @@ record StepRules(SituationFacts facts, MoneyStatus status) {
         Money left = facts.refundable();
         boolean mayBeOwed = (facts.needsFollowUp() || facts.has(Mark.LISTED_BY_BATCH))
                 && facts.requested().currency().equals(left.currency());
-        long minor = facts.state() == RefundState.PAID_ANOTHER_WAY
-                ? facts.review().shortfallMinor()
-                : facts.requested().minor();
+        long minor =
+                facts.state() == RefundState.PAID_ANOTHER_WAY ? facts.review().shortfallMinor() : restMinor();
         // An open dispute lowers the balance only until it is decided, and a new refund waits for that.
         return new Money(
                 !mayBeOwed ? 0 : facts.review().disputed() ? minor : Math.min(minor, left.minor()), left.currency());
+    }
+
+    /** After 10.00 for a returned 30.00, a new refund of 20.00 settles it. Money that covers all of it may be for something else. */
+    private long restMinor() {
+        long rest = facts.requested().minor() - facts.paidSinceMinor();
+        return rest > 0 ? rest : facts.requested().minor();
     }
 
     private Set<Action> actions(NextStep next, List<OfferedDecision> decisions) {
@@ -221,9 +238,17 @@ record StepRules(SituationFacts facts, MoneyStatus status) {
         return action == null || !facts.has(Mark.RECOVERY_MODE) || action.isPossibleInRecoveryMode();
     }
 
-    /** The engine would still accept a manual payout for a refund that is replaced or handled, but nothing is owed for it. */
+    /**
+     * A manual payout is for the refund's whole amount. The engine would accept one for a refund that is replaced or handled, or of which
+     * less than half may have been paid since.
+     */
     private Stream<ReviewState.Choice> choices() {
-        return isSettled() ? Stream.empty() : facts.review().choices().stream();
+        boolean mayBePartlyPaid = status == MoneyStatus.MAYBE_PAID_OTHERWISE && facts.paidSinceMinor() > 0;
+        return facts.review().choices().stream()
+                .filter(choice -> !isSettled())
+                .filter(choice -> !(mayBePartlyPaid
+                        && choice.resolution() == Resolution.PAID_ANOTHER_WAY
+                        && choice.obstacle() == null));
     }
 
     private boolean isSettled() {
