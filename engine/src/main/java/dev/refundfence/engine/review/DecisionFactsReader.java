@@ -265,6 +265,7 @@ final class DecisionFactsReader {
                 history.observations().size(),
                 !history.unread().isEmpty(),
                 related.isWaived(row),
+                row.replacesItem() && row.requestedBy() != null,
                 related.latestApplied(row, Resolution.BOTH_OWED)
                         .map(answer -> new RefundUnderReview.BothOwed(answer.getSeenMinor(), answer.getAppliedAt()))
                         .orElse(RefundUnderReview.BothOwed.NEVER),

@@ -134,11 +134,7 @@ public record Situations(Transactions transactions, ReviewStates reviewStates) {
                 new Money(
                         StoredPayment.of(shown.payment()).refundableMinor(),
                         shown.payment().getCurrency()),
-                refund.state().isClosed()
-                        ? shown.facts()
-                                .unexplainedMinorSince(Objects.requireNonNullElse(
-                                        refund.waiting().since(), refund.updatedAt()))
-                        : 0,
+                refund.state().isClosed() ? shown.facts().unexplainedMinorSince(unpaidSince(refund)) : 0,
                 replacement(shown.facts().books(), refund, madeFromIt),
                 newest != null && newest.status() == ProposalStatus.WAITING ? newest.id() : null,
                 shown.state());
@@ -184,6 +180,13 @@ public record Situations(Transactions transactions, ReviewStates reviewStates) {
         return !facts.externalMoney().openRefunds().isEmpty()
                 && paidMinor - facts.seenBeforeAlreadyPaidMinor()
                         < facts.refund().amountMinor();
+    }
+
+    /** Operators may mark a refund as failed long after its money came back, and may have paid the customer in between. */
+    private static Instant unpaidSince(Refund refund) {
+        return TransitionCause.CONFIRM_NOTHING_MOVED.word().equals(refund.failureCode())
+                ? refund.createdAt()
+                : Objects.requireNonNullElse(refund.waiting().since(), refund.updatedAt());
     }
 
     private static boolean isHandledWith(BatchesRecord batch, Refund refund) {

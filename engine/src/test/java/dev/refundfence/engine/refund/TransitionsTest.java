@@ -13,6 +13,7 @@ import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.books.Payment;
 import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.intake.DeclaredHistory;
+import dev.refundfence.engine.intake.RequestSource;
 import dev.refundfence.engine.refund.rules.Decision;
 import dev.refundfence.engine.refund.rules.Decision.Explanation;
 import dev.refundfence.engine.refund.rules.RefundTransitions;
@@ -25,6 +26,7 @@ import dev.refundfence.engine.review.rules.ResolutionResult;
 import dev.refundfence.engine.review.rules.ReviewState;
 import dev.refundfence.engine.review.rules.Subject;
 import dev.refundfence.engine.types.Resolution;
+import dev.refundfence.engine.types.UnpaidItem;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ReportedRefund;
@@ -133,6 +135,13 @@ class TransitionsTest {
         return job;
     }
 
+    private static long madeFrom(long unpaid) {
+        ValidRefundRequest request = StoreFixture.request(store.rows.job(unpaid).getPaymentId(), 1_500);
+        var item = new UnpaidItem.OfKey(store.rows.key(unpaid).operationKey());
+        store.engine.refunds.request(request, new RequestSource.Operator("ann", item, true));
+        return store.rows.jobId(request.key());
+    }
+
     private static long cancelled(long job) {
         store.cancel(store.rows.key(job));
         return job;
@@ -145,7 +154,7 @@ class TransitionsTest {
             case SUCCEEDED -> store.closedAsSucceeded().jobId();
             case FAILED -> store.closedAsFailed().jobId();
             case RETURNED -> store.returned(in(RefundState.SUCCEEDED));
-            case CANCELLED -> cancelled(store.accepted());
+            case CANCELLED -> cancelled(madeFrom(in(RefundState.FAILED)));
             case PAID_ANOTHER_WAY -> notPaidAfterAll();
             case READY -> store.accepted();
             case RUNNING -> throw new IllegalArgumentException("operators do not decide in " + state);

@@ -98,6 +98,23 @@ class SituationsTest {
     }
 
     @Test
+    void refund_made_after_a_bounced_payout_is_not_offered_again() {
+        long job = returned();
+        String payment = desk.paymentOf(job);
+        desk.apply(desk.proposal(job, Resolution.PAID_ANOTHER_WAY));
+        desk.apply(desk.proposal(
+                payment,
+                Resolution.DISMISS_OUTFLOW,
+                ProposalDetails.ofOutflow(
+                        store.reviewState(job).outflows().getLast().id())));
+        desk.outside(payment, 1_500, true);
+
+        desk.apply(desk.proposal(job, Resolution.CONFIRM_NOTHING_MOVED));
+
+        assertOffersNoPayment(job);
+    }
+
+    @Test
     void handled_refund_is_closed() {
         long job = returned();
         paid(store.accepted(desk.paymentOf(job)));
@@ -192,6 +209,9 @@ class SituationsTest {
         assertThat(store.engine.situations.find(Scope.ALL, request.key()).status())
                 .isEqualTo(MoneyStatus.CANCELLED);
         assertThat(inbox()).hasSize(entries);
+        assertThat(store.engine.situations.find(Scope.ALL, request.key()).decisions())
+                .filteredOn(OfferedDecision::pays)
+                .hasSize(entries);
     }
 
     @Test

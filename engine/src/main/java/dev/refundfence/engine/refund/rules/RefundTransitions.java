@@ -72,7 +72,10 @@ public final class RefundTransitions {
             new Row(PAID_ANOTHER_WAY, TransitionCause.MANUAL_PAYOUT, PAID_ANOTHER_WAY, PAID_ANOTHER_WAY_EVENT),
             new Row(PAID_ANOTHER_WAY, TransitionCause.ALREADY_PAID, PAID_ANOTHER_WAY, PAID_ANOTHER_WAY_EVENT),
             new Row(FAILED, TransitionCause.ALREADY_PAID, PAID_ANOTHER_WAY, PAID_ANOTHER_WAY_EVENT),
-            new Row(RETURNED, TransitionCause.ALREADY_PAID, PAID_ANOTHER_WAY, PAID_ANOTHER_WAY_EVENT));
+            new Row(RETURNED, TransitionCause.ALREADY_PAID, PAID_ANOTHER_WAY, PAID_ANOTHER_WAY_EVENT),
+            // Only an operator's refund that had taken the place of an inbox item.
+            new Row(CANCELLED, TransitionCause.MANUAL_PAYOUT, PAID_ANOTHER_WAY, PAID_ANOTHER_WAY_EVENT),
+            new Row(CANCELLED, TransitionCause.ALREADY_PAID, PAID_ANOTHER_WAY, PAID_ANOTHER_WAY_EVENT));
 
     private record StateAndCause(@Nullable RefundState from, TransitionCause cause) {}
 

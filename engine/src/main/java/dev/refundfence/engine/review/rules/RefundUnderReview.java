@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param reportCount how many responses, webhooks and settlement lines about the refund are stored
  * @param hasUnreadEvidence whether there is a report that no worker has evaluated yet
  * @param isWaived whether the refund has failed or come back, and its requester has said that it is no longer owed
- * @param bothOwed the last time that operators answered {@code both_owed}
+ * @param isOperatorsReplacement whether an operator made it from an inbox item, whose debt outlives its cancel
+ * @param bothOwed  the last time that operators answered {@code both_owed}
  * @param seenAtAlreadyPaidMinor what the refund had seen when operators last answered {@code already_paid}; 0 if they have not
  */
 public record RefundUnderReview(
@@ -30,6 +31,7 @@ public record RefundUnderReview(
         int reportCount,
         boolean hasUnreadEvidence,
         boolean isWaived,
+        boolean isOperatorsReplacement,
         BothOwed bothOwed,
         long seenAtAlreadyPaidMinor,
         Approval approval) {

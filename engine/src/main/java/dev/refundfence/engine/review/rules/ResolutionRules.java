@@ -435,7 +435,7 @@ public record ResolutionRules(DecisionFacts facts, ProviderContract contract) {
                 && named.stored().reason().canBeAccepted();
     }
 
-    /** Whether the customer may still be owed this refund. One whose request we rejected, or that was cancelled, was never owed. */
+    /** Whether the customer may still be owed this refund. One whose request we rejected was never owed. */
     private boolean mayStillBeOwed() {
         // Example: 30 JPY failed, and the caller has corrected the payment to EUR. A transfer for that refund would be
         // recorded as 0.30 EUR, so operators must give the true amount with record_transfer.
@@ -447,7 +447,8 @@ public record ResolutionRules(DecisionFacts facts, ProviderContract contract) {
             case FAILED, RETURNED ->
                 !facts.refund().rejected() && !facts.reviewed().isWaived();
             case PAID_ANOTHER_WAY -> closedRefundMismatch() == CaseReason.NOT_PAID_AFTER_ALL;
-            case READY, RUNNING, SUCCEEDED, CANCELLED -> false;
+            case CANCELLED -> facts.reviewed().isOperatorsReplacement();
+            case READY, RUNNING, SUCCEEDED -> false;
         };
     }
 

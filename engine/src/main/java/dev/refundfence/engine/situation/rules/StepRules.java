@@ -252,7 +252,10 @@ record StepRules(SituationFacts facts, MoneyStatus status) {
     }
 
     private boolean isSettled() {
-        return status == MoneyStatus.REPLACED || status == MoneyStatus.REFUNDED_ANEW || status == MoneyStatus.HANDLED;
+        return status == MoneyStatus.REPLACED
+                || status == MoneyStatus.REFUNDED_ANEW
+                || status == MoneyStatus.HANDLED
+                || (status == MoneyStatus.CANCELLED && !facts.needsFollowUp());
     }
 
     private boolean isOffered(Resolution resolution) {
