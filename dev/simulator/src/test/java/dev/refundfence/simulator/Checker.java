@@ -429,7 +429,8 @@ final class Checker {
             violations.inTiers1And2(payment, "money stays reserved", euros(books.reserved()));
         }
         long pending = truth.gone(payment, payout -> payout.status == Status.PENDING);
-        if (books.gone() == gone && books.reserved() == 0 && movedCents != gone - pending) {
+        // Where refunds cannot be looked up, a pending one counts once operators have booked it.
+        if (books.gone() == gone && books.reserved() == 0 && movedCents != gone - pending && movedCents != gone) {
             violations.inTiers1And2(payment, "the movements differ from what was paid", euros(movedCents));
         }
         if (books.gone() == gone

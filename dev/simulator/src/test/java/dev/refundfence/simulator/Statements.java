@@ -100,9 +100,10 @@ final class Statements {
 
     /** Whether that amount was paid for the request, or the shop or operators say so, and the product has not heard that it came back. */
     private boolean seemsPaid(Request request, long cents) {
+        boolean canLookUp = !product.scenario.contract().lookup().ways().isEmpty();
         Predicate<Payout> wasPaid = payout -> payout.status == Status.PAID
                 || payout.cameBack
-                || (payout.declaredAt > 0 && !payout.statusIsTold)
+                || (payout.declaredAt > 0 && !(payout.statusIsTold && canLookUp))
                 || (payout.status == Status.PENDING && request.closedByHand);
         return mayCount(request, wasPaid.and(own -> own.request == request && own.cents == cents)) > 0;
     }

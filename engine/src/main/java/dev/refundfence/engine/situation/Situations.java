@@ -66,7 +66,8 @@ public record Situations(Transactions transactions, ReviewStates reviewStates) {
             // Read only where it can change a status, to save a statement.
             Instant dataLossAt = found.stream()
                             .anyMatch(shown -> shown.history().pauseReason() != null
-                                    || shown.state().hasExternalMoney())
+                                    || shown.state().hasExternalMoney()
+                                    || shown.facts().newestResolution() != null)
                     ? RecoveryMode.lastDataLossAt(tx)
                     : null;
             Map<RefundKey, Situation> situations = new HashMap<>();
@@ -163,6 +164,10 @@ public record Situations(Transactions transactions, ReviewStates reviewStates) {
                     case CLOSED_AS_ALREADY_PAID ->
                         TransitionCause.ALREADY_PAID.word().equals(refund.failureCode());
                     case COVERED_BY_OPEN_REFUND -> isCoveredByOpenRefund(facts);
+                    case RELEASED_AFTER_DATA_LOSS ->
+                        dataLossAt != null
+                                && facts.newestResolution() != null
+                                && refund.createdAt().isBefore(dataLossAt);
                     case MAY_REPEAT_LOST_REQUEST ->
                         dataLossAt != null
                                 && refund.createdAt().isBefore(dataLossAt.plus(DataLossReview.TIME_TO_REPEAT_REQUESTS));

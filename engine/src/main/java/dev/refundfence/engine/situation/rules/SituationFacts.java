@@ -65,6 +65,8 @@ public record SituationFacts(
         COVERED_BY_OPEN_REFUND,
         /** The caller may have repeated its request after a restore, which has lost the record of its send. */
         MAY_REPEAT_LOST_REQUEST,
+        /** It was open at a restore, and operators have let it continue, perhaps in bulk without asking the provider. */
+        RELEASED_AFTER_DATA_LOSS,
         /** See {@link DecisionFacts#mayBePaidByUnseenMoney}. */
         MAY_BE_PAID_BY_UNSEEN_MONEY
     }
@@ -150,7 +152,7 @@ public record SituationFacts(
     }
 
     Money paidOrRequested() {
-        return confirmedPayouts()
+        return Stream.concat(confirmedPayouts(), own(OutflowKind.TRANSFER))
                 .flatMap(own -> Stream.ofNullable(own.amount()))
                 .findFirst()
                 .orElse(recorded);

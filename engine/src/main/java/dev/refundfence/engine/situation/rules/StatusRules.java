@@ -147,8 +147,9 @@ record StatusRules(SituationFacts facts) {
             return MoneyStatus.RECOVERY_MODE;
         }
         // Money that looks like somebody else's may be the lost send's payout.
-        if (facts.has(Mark.MAY_REPEAT_LOST_REQUEST)
-                && facts.otherMoney().anyMatch(other -> other.paysRefundId() == null)) {
+        boolean mayBeLostSend = facts.has(Mark.MAY_REPEAT_LOST_REQUEST)
+                && facts.otherMoney().anyMatch(other -> other.paysRefundId() == null);
+        if (mayBeLostSend || facts.has(Mark.RELEASED_AFTER_DATA_LOSS)) {
             return facts.isInReview() ? MoneyStatus.IN_REVIEW_UNKNOWN : MoneyStatus.OUTCOME_UNKNOWN;
         }
         if (facts.has(Mark.BATCH_CANCELLED)) {
