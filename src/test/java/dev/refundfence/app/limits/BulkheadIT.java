@@ -124,7 +124,7 @@ class BulkheadIT {
                             .startsWith("HTTP/1.1 200");
                 });
 
-        assertThat(responses).allMatch(response -> response.contains("such settlement file: 999999"));
+        assertThat(responses).allMatch(response -> response.startsWith("HTTP/1.1 404"));
     }
 
     /** {@code waiter}: a LIKE pattern for the statements that wait for it. */

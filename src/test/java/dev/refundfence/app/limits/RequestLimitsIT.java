@@ -132,7 +132,7 @@ class RequestLimitsIT {
                 .startsWith("HTTP/1.1 429")
                 .contains(
                         "Retry-After: 1", "too_many_concurrent_requests", "already has 10 write requests in progress");
-        assertThat(firstAnswer(desk)).startsWith("HTTP/1.1 429").contains("<h1", "The request was not processed");
+        assertThat(firstAnswer(desk)).startsWith("HTTP/1.1 429").contains("<h1", "Nothing was changed");
         assertThat(RawRequest.call(URL, "GET /desk", session)).startsWith("HTTP/1.1 200");
         assertThat(chooseZone(RawRequest.session(URL, SharedStack.VIEWER))).startsWith("HTTP/1.1 30");
 

@@ -68,7 +68,7 @@ class SellersIT {
         STRIPE.emptySellerBalance("acct_broke");
         var scene = new PaymentScene(SHOP, "stripe", "broke", "pi_broke", new Money(4_500, "EUR"));
 
-        assertThat(lookUp("")).contains("seller is missing");
+        assertThat(lookUp("")).contains("Check the ID, the provider and the seller");
         assertThat(lookUp("acct_broke")).contains("The payment is now registered", "Seller acct_broke");
         scene.ask();
 
