@@ -124,7 +124,10 @@ class BulkheadIT {
                             .startsWith("HTTP/1.1 200");
                 });
 
-        assertThat(responses).allMatch(response -> response.startsWith("HTTP/1.1 404"));
+        assertThat(responses)
+                .allSatisfy(response -> assertThat(response)
+                        .startsWith("HTTP/1.1 404")
+                        .containsAnyOf("no such settlement file: 999999", "This item does not exist"));
     }
 
     /** {@code waiter}: a LIKE pattern for the statements that wait for it. */

@@ -54,12 +54,15 @@ final class Desk {
     static final Function<String, Set<OperatorPermissions.Role>> STAFF = StoreFixture.staff(Map.of(
             FIRST, Set.of(OperatorPermissions.Role.REVIEWER), SECOND, Set.of(OperatorPermissions.Role.APPROVER)));
 
+    private static final List<String> FOLLOW_UPS =
+            List.of(WaitsFor.Simple.RETURNED.word(), WaitsFor.Simple.UNPAID.word(), Reviews.OpenReview.BALANCE_CHANGED);
+
     /** Something that the product lists for a person to decide. {@code key} is null if it is about the payment. */
     record Case(int payment, String key, String reason, Long proposal) {
 
         /** False for an unpaid refund or a hold, which say of no sum that it is in doubt. */
         boolean isCase() {
-            return !Reviews.OpenReview.FOLLOW_UPS.contains(reason) && !reason.startsWith(WaitsFor.Held.PREFIX);
+            return !FOLLOW_UPS.contains(reason) && !reason.startsWith(WaitsFor.Held.PREFIX);
         }
     }
 

@@ -59,7 +59,8 @@ class SimulatorTest {
             Result result = simulator.play(Scenario.parse("mollie,next_send:pending,ask:30,vanish"));
 
             assertThat(result.violation()).isNull();
-            assertThat(result.decisions()).containsOnly("outcome_unknown");
+            // Operators dismiss the vanished payout, and then record that no money moved.
+            assertThat(result.decisions()).containsExactly("outcome_unknown", "outcome_unknown");
         }
     }
 
@@ -85,7 +86,7 @@ class SimulatorTest {
 
     @Test
     void single_refund_scenarios_violate_no_invariant() throws IOException {
-        assertThat(Search.run(0, 45)).isEmpty();
+        assertThat(Search.run(0, 80)).isEmpty();
     }
 
     @Test
@@ -100,7 +101,7 @@ class SimulatorTest {
 
     @Test
     void refund_history_scenarios_violate_no_invariant() throws IOException {
-        assertThat(Search.run(-100, 30)).isEmpty();
+        assertThat(Search.run(-100, 50)).isEmpty();
     }
 
     @Test
@@ -115,7 +116,7 @@ class SimulatorTest {
 
     @Test
     void batch_scenarios_violate_no_invariant() throws IOException {
-        assertThat(Search.run(Simulator.FIRST_BATCH_SEED, 20)).isEmpty();
+        assertThat(Search.run(Simulator.FIRST_BATCH_SEED, 30)).isEmpty();
     }
 
     @Test
@@ -130,7 +131,7 @@ class SimulatorTest {
 
     @Test
     void marketplace_scenarios_violate_no_invariant() throws IOException {
-        assertThat(Search.run(Simulator.FIRST_SELLER_SEED, 10)).isEmpty();
+        assertThat(Search.run(Simulator.FIRST_SELLER_SEED, 15)).isEmpty();
     }
 
     @Test
@@ -144,7 +145,7 @@ class SimulatorTest {
 
     @Test
     void database_restore_scenarios_violate_no_invariant() throws IOException {
-        assertThat(Search.run(Simulator.FIRST_RESTORE_SEED, 15)).isEmpty();
+        assertThat(Search.run(Simulator.FIRST_RESTORE_SEED, 20)).isEmpty();
     }
 
     @Test

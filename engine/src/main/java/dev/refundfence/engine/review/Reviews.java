@@ -133,10 +133,6 @@ public final class Reviews {
          */
         public static final String BALANCE_CHANGED = RejectionCode.BALANCE_CHANGED.word();
 
-        /** The reasons of finished refunds that stay listed until they are {@linkplain WaitsFor#followUps followed up}. */
-        public static final List<String> FOLLOW_UPS =
-                List.of(WaitsFor.Simple.RETURNED.word(), WaitsFor.Simple.UNPAID.word(), BALANCE_CHANGED);
-
         /** The heading in the operators' list: {@link #PROPOSED} while a decision waits for a second operator, or else {@link #reason}. */
         public String cause() {
             return awaitingApproval == null || reason.equals(HELD_APPROVAL) ? reason : PROPOSED;
