@@ -66,7 +66,8 @@ class BatchesController {
                                         "refunded_in_file",
                                         "repeats_line",
                                         "more_than_shown",
-                                        "key_used"
+                                        "key_used",
+                                        "may_be_cut_off"
                                     }))
             @Nullable
             List<@Nullable String> confirm) {}

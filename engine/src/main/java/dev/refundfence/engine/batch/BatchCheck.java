@@ -553,6 +553,9 @@ final class BatchCheck {
                 warnings.add(LineWarning.REPEATS_LINE);
             }
         }
+        if (export.mayBeCutOff()) {
+            warnings.add(LineWarning.MAY_BE_CUT_OFF);
+        }
         if (export.showsRefund()) {
             warnings.add(LineWarning.REFUNDED_IN_FILE);
         }

@@ -1,5 +1,6 @@
 package dev.refundfence.engine.batch;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.refund.ProviderFields;
 import dev.refundfence.refund.ValidPaymentRequest;
@@ -56,15 +57,24 @@ public sealed interface BatchLine {
             implements BatchLine {}
 
     /**
-     * What an export says about a line beyond its request. It only decides the line's {@link LineWarning}s.
+     * What a file says about a line beyond its request. It only decides the line's {@link LineWarning}s.
      *
      * @param hasItem whether the line names an item of its payment, such as a ticket's number
      * @param shownMinor the amount that the file shows for the payment, in minor units of the payment's currency; null if it shows none
      * @param showsRefund whether the file says that the payment was refunded or charged back
+     * @param mayBeCutOff whether the file ends in the line's amount, key, ID or status. Stored only if true, so that 0.3.0 can read all other lines
      */
-    record ExportFacts(boolean hasItem, @Nullable Long shownMinor, boolean showsRefund) {
-
+    record ExportFacts(
+            boolean hasItem,
+            @Nullable Long shownMinor,
+            boolean showsRefund,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean mayBeCutOff) {
         public static final ExportFacts NONE = new ExportFacts(false, null, false);
+
+        /** Of a line that is certainly complete. */
+        public ExportFacts(boolean hasItem, @Nullable Long shownMinor, boolean showsRefund) {
+            this(hasItem, shownMinor, showsRefund, false);
+        }
     }
 
     /**

@@ -19,7 +19,9 @@ public enum LineWarning implements LowerCaseEnum {
     MORE_THAN_SHOWN("the refundable balance (\"all\") is more than the amount in the file"),
     /** The line is paid under a successor key ({@link SuccessorKeys}). Somebody may have paid its customer by hand meanwhile. */
     KEY_USED(
-            "an earlier refund with this key failed, was rejected, was returned, or refunded only part of the balance");
+            "an earlier refund with this key failed, was rejected, was returned, or refunded only part of the balance"),
+    /** For example, an interrupted download has turned the last line's 105.00 into 10. */
+    MAY_BE_CUT_OFF("the file ends without a line break, so its last value may be cut off");
 
     private final String message;
 

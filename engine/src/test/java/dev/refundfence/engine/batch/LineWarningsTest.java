@@ -62,16 +62,21 @@ class LineWarningsTest {
                         exported("refunded_in_file", shop.store.payment(), 2_000L, showsRefund),
                         exported("more_than_shown", shop.store.payment(), null, new ExportFacts(false, 4_500L, false)),
                         line("key_used", rejected, 2_000L),
+                        exported(
+                                "may_be_cut_off",
+                                shop.store.payment(),
+                                1_000L,
+                                new ExportFacts(false, null, false, true)),
                         exported("two_warnings", paidInDashboard, 2_500L, showsRefund)));
 
         shop.confirm(id, BOB, Set.of(confirmed));
         shop.runAndSend();
 
-        assertThat(shop.outcomes(id)).containsOnly(entry(PAID, 2), entry(REJECTED, 5));
+        assertThat(shop.outcomes(id)).containsOnly(entry(PAID, 2), entry(REJECTED, 6));
         assertThat(shop.payouts(confirmed == KEY_USED ? "key_used:again" : confirmed.word()))
                 .isOne();
         assertThat(shop.sends()).isEqualTo(2);
-        assertThat(shop.batch(id).unhandledLines()).isEqualTo(5);
+        assertThat(shop.batch(id).unhandledLines()).isEqualTo(6);
     }
 
     @Test
