@@ -13,6 +13,7 @@ import dev.refundfence.csv.TextFiles;
 import dev.refundfence.engine.batch.BatchLine;
 import dev.refundfence.engine.batch.BatchUploads;
 import dev.refundfence.engine.batch.LineResult;
+import dev.refundfence.engine.batch.LineWarning;
 import dev.refundfence.refund.ValidPaymentRequest;
 import dev.refundfence.workflow.contract.PaymentRequest;
 import dev.refundfence.workflow.contract.PaymentRequestValidator;
@@ -46,8 +47,13 @@ final class BatchFileParser implements Iterator<BatchLine> {
             "detail",
             "warnings");
 
+    static final String TOTALS_ROW = "this row has the totals of the rows above it";
+
     private static final List<String> ID_COLUMNS = List.of("operation_key", "payment_id", "provider_payment_id");
     private static final String METADATA_PREFIX = "metadata.";
+    // Not the currency, which is invalid if it is cut off.
+    private static final Pattern DECIDES_PAYOUT =
+            Pattern.compile("(?i)operation_key|payment_id|seller|(provider|amount|captured).*");
     private static final Pattern WHOLE_NUMBER = Pattern.compile("\\d{1,16}");
 
     private final CsvFile csv;
@@ -94,7 +100,16 @@ final class BatchFileParser implements Iterator<BatchLine> {
     }
 
     static boolean hasOwnFormat(CsvFile csv) {
-        return csv.header().contains("operation_key");
+        return isOwnHeader(csv.header());
+    }
+
+    static boolean isOwnHeader(List<String> names) {
+        return names.contains("operation_key");
+    }
+
+    /** A row with a payment of its own is a refund, even if its key is "total". */
+    static boolean isTotals(CsvRow row, String paymentId) {
+        return row.isTotals() && (paymentId.isEmpty() || paymentId.equals(row.cell(0)));
     }
 
     /** Passes each row of an export to {@code action}, and returns their number. Throws an {@link InvalidFileException} at a damaged row. */
@@ -103,7 +118,7 @@ final class BatchFileParser implements Iterator<BatchLine> {
         csv.allowUndecodable();
         int rows = 0;
         for (CsvRow row = firstRow(csv); row != null; row = csv.next()) {
-            requireIntact(row, ++rows);
+            requireIntact(csv, row, ++rows);
             action.accept(row);
         }
         return rows;
@@ -112,7 +127,8 @@ final class BatchFileParser implements Iterator<BatchLine> {
     private static CsvRow firstRow(CsvFile csv) {
         CsvRow row = csv.next();
         if (row == null) {
-            throw new InvalidFileException(BatchProblem.NO_LINES, 2, "the file has no lines below its header");
+            throw new InvalidFileException(
+                    BatchProblem.NO_LINES, csv.headerLine() + 1, "the file has no lines below its header");
         }
         return row;
     }
@@ -142,7 +158,7 @@ final class BatchFileParser implements Iterator<BatchLine> {
         if (!errors.isEmpty() || isTooLong(header)) {
             throw new InvalidFileException(
                     BatchProblem.HEADER_INVALID,
-                    1,
+                    csv.headerLine(),
                     Truncate.text(errors.isEmpty() ? "the header is too long" : String.join("; ", errors), 500)
                             + ". The expected columns are " + expectedColumns(amount)
                             + ". Use metadata.NAME for custom columns, and provider_fields.NAME for provider-specific fields");
@@ -221,7 +237,7 @@ final class BatchFileParser implements Iterator<BatchLine> {
             Fields fields = readFields(row);
             nextRow = csv.next();
             if (nextRow == null) {
-                requireCompleteEnd(row);
+
                 providerPaymentIds.requireIntactColumn();
             }
             if (export == null || export.isLine(row)) {
@@ -234,7 +250,7 @@ final class BatchFileParser implements Iterator<BatchLine> {
     }
 
     private Fields readFields(CsvRow row) {
-        requireIntact(row, ++rowsRead);
+        requireIntact(csv, row, ++rowsRead);
         List<String> cells = export == null ? header.stream().map(row::text).toList() : export.translate(row);
         if (cells.stream().anyMatch(TextFiles::isUndecodable)) {
             throw new InvalidFileException(BatchProblem.FILE_UNREADABLE, row.number(), TextFiles.WRONG_ENCODING);
@@ -251,7 +267,13 @@ final class BatchFileParser implements Iterator<BatchLine> {
     }
 
     /** {@code position} counts the file's lines from 1, without its header and empty rows. */
-    private static void requireIntact(CsvRow row, int position) {
+    private static void requireIntact(CsvFile csv, CsvRow row, int position) {
+        if (csv.isUnfinished(row)) {
+            throw new InvalidFileException(
+                    BatchProblem.FILE_TRUNCATED,
+                    row.number(),
+                    "the file ends in the middle of this line; download or save it again");
+        }
         String error = row.error();
         if (TextFiles.WRONG_ENCODING.equals(error)) {
             throw new InvalidFileException(BatchProblem.FILE_UNREADABLE, row.number(), TextFiles.WRONG_ENCODING);
@@ -267,22 +289,17 @@ final class BatchFileParser implements Iterator<BatchLine> {
         }
     }
 
-    // A last line without a line break may be cut off: 105.00 may have become 10. Such a line is accepted only if its
-    // last cell is a complete three-letter currency, or is in a column that has no name or that we do not read.
-    private void requireCompleteEnd(CsvRow last) {
-        String column = csv.headerAsWritten().getLast();
-        boolean isHarmless = export == null
-                ? column.isEmpty()
-                        || (column.equalsIgnoreCase("currency")
-                                && last.text("currency").length() == 3)
-                : !export.dependsOnLastCell();
-        if (csv.isUnfinished(last) && !isHarmless) {
-            throw new InvalidFileException(
-                    BatchProblem.FILE_TRUNCATED,
-                    last.number(),
-                    "the file ends without a line break, so it may be cut off here. If it is complete, add a line break at its"
-                            + " end, save it as .xlsx, or make currency the last column");
+    private boolean mayBeCutOff(CsvRow row) {
+        if (export != null) {
+            return export.mayBeCutOff(row);
         }
+        int last = row.size() - 1;
+        // Uploading the result file must not confirm the line.
+        return row.text("warnings").contains(LineWarning.MAY_BE_CUT_OFF.word())
+                || (row.mayBeCutOff(last)
+                        && DECIDES_PAYOUT
+                                .matcher(csv.headerAsWritten().get(last))
+                                .matches());
     }
 
     private BatchLine parseLine(CsvRow row, Fields fields) {
@@ -294,6 +311,9 @@ final class BatchFileParser implements Iterator<BatchLine> {
         // This is a re-uploaded result file, and the original upload skipped this line.
         if (export == null && key.isEmpty() && row.text("outcome").equals(LineResult.Outcome.SKIPPED.word())) {
             return new BatchLine.LeftOut(row.number(), fields.cells(), row.text("detail"));
+        }
+        if (export == null && isTotals(row, fields.text("payment_id") + fields.text("provider_payment_id"))) {
+            return new BatchLine.LeftOut(row.number(), fields.cells(), TOTALS_ROW);
         }
         if (export == null && continuesRowAbove(fields)) {
             return new BatchLine.LeftOut(
@@ -307,7 +327,8 @@ final class BatchFileParser implements Iterator<BatchLine> {
             // Uploading the result file must not turn two rejected tickets into one refund.
             boolean needsOwnKey =
                     export == null ? row.text("code").equals(LineResult.KEY_REPEATED) : export.hasAmountPerRow();
-            return new BatchLine.Parsed(row.number(), fields.cells(), parseRequest(fields), needsOwnKey);
+            return new BatchLine.Parsed(
+                    row.number(), fields.cells(), parseRequest(fields, mayBeCutOff(row)), needsOwnKey);
         } catch (InvalidValueException wrong) {
             return new BatchLine.Invalid(
                     row.number(),
@@ -330,7 +351,7 @@ final class BatchFileParser implements Iterator<BatchLine> {
                         .allMatch(id -> row.optional(id) == null || row.text(id).equals(above.text(id)));
     }
 
-    private BatchLine.Request parseRequest(Fields row) throws InvalidValueException {
+    private BatchLine.Request parseRequest(Fields row, boolean mayBeCutOff) throws InvalidValueException {
         for (String column : ID_COLUMNS) {
             if (RoundedIds.isScientific(row.text(column))) {
                 throw RoundedIds.errorOf(column);
@@ -374,16 +395,17 @@ final class BatchFileParser implements Iterator<BatchLine> {
                 reason,
                 metadata,
                 parseProviderFields(row),
-                parseExportFacts(row));
+                parseExportFacts(row, mayBeCutOff));
     }
 
     /** Reads them from the line's cells, so that an uploaded result file gets the same warnings as its export. */
-    private static BatchLine.ExportFacts parseExportFacts(Fields row) {
+    private static BatchLine.ExportFacts parseExportFacts(Fields row, boolean mayBeCutOff) {
         String shownMinor = row.text(MappedExport.SHOWN_MINOR_COLUMN);
         return new BatchLine.ExportFacts(
                 row.optional(MappedExport.ITEM_COLUMN) != null,
                 WHOLE_NUMBER.matcher(shownMinor).matches() ? Long.valueOf(shownMinor) : null,
-                row.optional(MappedExport.REFUNDED_COLUMN) != null);
+                row.optional(MappedExport.REFUNDED_COLUMN) != null,
+                mayBeCutOff);
     }
 
     /**
@@ -445,7 +467,7 @@ final class BatchFileParser implements Iterator<BatchLine> {
                     LineError.AMOUNT_UNREADABLE,
                     column + " must be above zero and look like "
                             + BigDecimal.valueOf(1500).setScale(Money.decimals(currency))
-                            + ", without a sign or thousands separator");
+                            + ", without a sign. A number such as 1,500 or 1.500 is ambiguous");
         }
         return major;
     }

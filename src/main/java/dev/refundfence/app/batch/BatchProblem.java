@@ -16,7 +16,7 @@ public enum BatchProblem implements ProblemCode {
     NO_LINES(422, "No lines"),
     /** A line cannot be parsed. Fix the line named in {@code detail}. */
     LINE_MALFORMED(422, "Line malformed"),
-    /** The file may be truncated, because its last line has no line break. If the file is complete, add a line break. */
+    /** The file ends in the middle of a line. Download or save it again. */
     FILE_TRUNCATED(422, "File truncated"),
     /** The file has more than 1,000,000 lines. Split the file. */
     TOO_MANY_LINES(422, "Too many lines"),

@@ -144,12 +144,8 @@ final class ExcelFile {
     }
 
     private void write(Row row, List<String> cells) throws IOException {
-        width = lastLine == 0 ? cells.size() : width;
-        if (cells.size() > width) {
-            throw unsupported(
-                    row,
-                    "this row has more cells than the header row; add the missing column names, or delete any title above the header row");
-        }
+        // A workbook omits the empty cells at the end of a row.
+        width = Math.max(width, cells.size());
         // Some programs do not number their rows.
         int line = Math.clamp(row.getRowNum(), lastLine + 1, Math.max(lastLine + 1, MAX_ROW));
         csv.write("\n".repeat(line - lastLine - 1));

@@ -20,7 +20,7 @@ record ExportColumns(List<String> names) {
     static ExportColumns of(CsvFile csv) {
         List<String> written = csv.headerAsWritten();
         if (BatchFileParser.isTooLong(written)) {
-            throw new InvalidFileException(BatchProblem.HEADER_INVALID, 1, "the header is too long");
+            throw new InvalidFileException(BatchProblem.HEADER_INVALID, csv.headerLine(), "the header is too long");
         }
         List<String> lowerCase =
                 written.stream().map(name -> name.toLowerCase(Locale.ROOT)).toList();

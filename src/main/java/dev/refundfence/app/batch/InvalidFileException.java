@@ -9,7 +9,7 @@ public final class InvalidFileException extends RuntimeException {
     private final BatchProblem code;
     private final @Nullable MappingError mappingError;
 
-    /** {@code line} is numbered as in a spreadsheet: the header is line 1. */
+    /** {@code line} is numbered as in a spreadsheet, from 1. */
     InvalidFileException(BatchProblem code, long line, String message) {
         super("line " + line + ": " + message);
         this.code = code;

@@ -24,6 +24,7 @@ import java.util.Objects;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -43,8 +44,6 @@ final class MappedExport {
 
     private static final int MAX_OCCASION_LENGTH = 100;
     private static final Pattern LOOKS_LIKE_AN_ID = Pattern.compile("(?=.*\\d)[\\w-]{10,}");
-    private static final Pattern COMMAS_THEN_POINT = Pattern.compile("[1-9]\\d{0,2}(,\\d{3})+\\.\\d{2}");
-    private static final Pattern POINTS_THEN_COMMA = Pattern.compile("[1-9]\\d{0,2}(\\.\\d{3})+,\\d{2}");
 
     private final ExportColumns columns;
     private final RecognizedExport recognized;
@@ -249,10 +248,9 @@ final class MappedExport {
             cellByOwnColumn.put("seller", row -> sellerColumn == NONE ? seller : row.cell(sellerColumn));
         }
         if (capturedColumn != NONE) {
-            cellByOwnColumn.put("captured", row -> plainAmount(row.cell(capturedColumn), currencyOf(row)));
+            cellByOwnColumn.put("captured", row -> row.cell(capturedColumn));
         }
-        cellByOwnColumn.put(
-                "amount", row -> amountColumn == NONE ? amount : plainAmount(row.cell(amountColumn), currencyOf(row)));
+        cellByOwnColumn.put("amount", row -> amountColumn == NONE ? amount : row.cell(amountColumn));
         cellByOwnColumn.put("currency", this::currencyOf);
         if (!reason.isEmpty()) {
             cellByOwnColumn.put("reason", row -> reason);
@@ -385,13 +383,16 @@ final class MappedExport {
         }
         // If the file names no currency, assume two decimals. A wrong guess can only add or miss a warning.
         String unit = shownCurrency.isEmpty() ? "EUR" : shownCurrency;
-        Money shown = AmountParser.parse(plainAmount(row.cell(shownAmountColumn), unit), unit);
+        Money shown = AmountParser.parse(row.cell(shownAmountColumn), unit);
         return shown == null ? null : shown.minor();
     }
 
     /** Null if the row is to be refunded, or to be rejected. */
     @Nullable
     String whyLeftOut(CsvRow row) {
+        if (BatchFileParser.isTotals(row, row.cell(idColumn()))) {
+            return BatchFileParser.TOTALS_ROW;
+        }
         String whyNotAPayment = recognized.whyNotAPayment(row);
         if (whyNotAPayment != null) {
             return whyNotAPayment;
@@ -406,6 +407,12 @@ final class MappedExport {
             return true;
         }
         String status = RecognizedExport.statusWord(row.cell(statusColumn));
+        // If "Paid" was cut to "Pai", the line needs confirmation, and must not be left out unnoticed.
+        if (row.mayBeCutOff(statusColumn)
+                && (row.cell(statusColumn).isEmpty()
+                        || statuses.stream().anyMatch(wanted -> wanted.startsWith(status)))) {
+            return true;
+        }
         return statuses.isEmpty() ? !recognized.isLeftOutByDefault(status) : statuses.contains(status);
     }
 
@@ -457,39 +464,27 @@ final class MappedExport {
                                 + "; upload the export again for that currency");
     }
 
-    /** Whether it would go unnoticed if this row's last cell were cut short, and change what is paid. */
-    boolean dependsOnLastCell() {
-        return List.of(
-                        providerPaymentIdColumn,
-                        paymentIdColumn,
-                        sellerColumn,
-                        amountColumn,
-                        capturedColumn,
-                        itemColumn,
-                        statusColumn,
-                        shownIdColumn,
-                        shownStatusColumn)
-                .contains(columns.names().size() - 1);
+    /** Whether the file's end may have cut short a cell that decides what this row's line pays. */
+    boolean mayBeCutOff(CsvRow row) {
+        CsvRow last = paymentRows.lastRow();
+        // For example, the last row's "Refun" is no line of its own, but was meant to mark its payment as refunded.
+        boolean isOfSamePayment = recognized.hasRowPerStep() && Objects.equals(shownIdOf(row), shownIdOf(last));
+        return (row.number() == last.number() || isOfSamePayment)
+                && IntStream.of(
+                                providerPaymentIdColumn,
+                                paymentIdColumn,
+                                sellerColumn,
+                                amountColumn,
+                                capturedColumn,
+                                itemColumn,
+                                statusColumn,
+                                shownIdColumn,
+                                shownStatusColumn)
+                        .anyMatch(last::mayBeCutOff);
     }
 
     private String currencyOf(CsvRow row) {
         return currencyColumn == NONE ? currency : row.cell(currencyColumn).toUpperCase(Locale.ROOT);
-    }
-
-    /**
-     * Removes what exports add, where that needs no guess: 1,200.00 and 1.200,00 become 1200.00 and 1200,00, and 4500.00 JPY becomes 4500.
-     * 1,200 and 1.200 stay as they are, for the parser to reject.
-     */
-    private static String plainAmount(String written, String currency) {
-        String cell = written;
-        if (COMMAS_THEN_POINT.matcher(cell).matches()) {
-            cell = cell.replace(",", "");
-        } else if (POINTS_THEN_COMMA.matcher(cell).matches()) {
-            cell = cell.replace(".", "");
-        }
-        return Money.isCurrency(currency) && Money.decimals(currency) == 0
-                ? cell.replaceFirst("^(\\d+)[.,]00$", "$1")
-                : cell;
     }
 
     private static String text(@Nullable String value) {

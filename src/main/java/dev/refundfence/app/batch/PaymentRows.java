@@ -9,6 +9,8 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -31,6 +33,7 @@ import org.jspecify.annotations.Nullable;
 final class PaymentRows {
     private final long[] refunded;
     private final long[] withSteps;
+    private final CsvRow lastRow;
 
     // Indexed by the payment's position in withSteps. Row numbers start at 2, so 0 means none.
     private final int[] bestRow;
@@ -67,7 +70,9 @@ final class PaymentRows {
             throws IOException {
         LongStream.Builder refundedHashes = LongStream.builder();
         LongStream.Builder stepHashes = LongStream.builder();
+        var last = new AtomicReference<CsvRow>();
         forEachRow(table, row -> {
+            last.set(row);
             String refundedPayment = refundedPaymentOf.apply(row);
             if (refundedPayment != null) {
                 refundedHashes.add(hash(refundedPayment));
@@ -77,6 +82,7 @@ final class PaymentRows {
                 stepHashes.add(hash(step.payment()));
             }
         });
+        lastRow = Objects.requireNonNull(last.get());
         refunded = sortedAndDistinct(refundedHashes);
         withSteps = sortedAndDistinct(stepHashes);
         bestRow = new int[withSteps.length];
@@ -121,6 +127,10 @@ final class PaymentRows {
             bestRank[payment] = (byte) step.rank();
             bestAmountMinor[payment] = step.amountMinor();
         }
+    }
+
+    CsvRow lastRow() {
+        return lastRow;
     }
 
     boolean hasRefunds() {

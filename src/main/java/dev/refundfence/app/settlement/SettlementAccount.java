@@ -1,13 +1,16 @@
 package dev.refundfence.app.settlement;
 
+import dev.refundfence.app.batch.UploadedTable;
 import dev.refundfence.app.settings.InstalledProviders;
 import dev.refundfence.csv.CsvFile;
 import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.report.PlainReport;
 import dev.refundfence.provider.report.Report;
 import dev.refundfence.provider.report.ReportFormat;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -20,15 +23,20 @@ import java.util.stream.Stream;
  */
 public record SettlementAccount(String provider, String account, ReportFormat format, Duration delay) {
 
+    private static final long MAX_BYTES = 1L << 30;
+
+    /** An empty table that receives one of this account's files. */
+    UploadedTable newTable() throws IOException {
+        return new UploadedTable(MAX_BYTES, header -> findFormat(header).isPresent());
+    }
+
     /** Detects the format from the header. Throws {@link IllegalArgumentException} unless it is this provider's or our plain CSV. */
     ReportFormat formatOf(CsvFile csv) {
         ReportFormat plain = new PlainReport.Format();
         String accepted = format.name().equals(plain.name())
                 ? plain.title()
                 : format.title() + " as it was downloaded, or " + plain.title();
-        ReportFormat found = Stream.concat(Stream.of(plain, format), InstalledProviders.formats().values().stream())
-                .filter(any -> any.recognises(csv.header()))
-                .findFirst()
+        ReportFormat found = findFormat(csv.header())
                 .orElseThrow(() ->
                         new IllegalArgumentException("the file's header matches no known format. Upload " + accepted));
         if (!List.of(plain.name(), format.name()).contains(found.name())) {
@@ -47,5 +55,13 @@ public record SettlementAccount(String provider, String account, ReportFormat fo
     Report open(CsvFile csv) {
         return formatOf(csv)
                 .open(csv, account.equals(ProviderSettings.NO_ACCOUNT) ? "" : account.replaceFirst("/.*", ""));
+    }
+
+    /** The format that has this header, whether or not this provider accepts it. */
+    private Optional<ReportFormat> findFormat(List<String> header) {
+        return Stream.concat(
+                        Stream.of(new PlainReport.Format(), format), InstalledProviders.formats().values().stream())
+                .filter(any -> any.recognises(header))
+                .findFirst();
     }
 }

@@ -1,9 +1,10 @@
 package dev.refundfence.app.settlement;
 
+import dev.refundfence.app.batch.InvalidFileException;
+import dev.refundfence.app.batch.UploadedTable;
 import dev.refundfence.app.limits.Bulkhead;
 import dev.refundfence.app.operator.OperatorProblem;
 import dev.refundfence.app.settings.RefundsProperties;
-import dev.refundfence.app.upload.UploadedFile;
 import dev.refundfence.core.Truncate;
 import dev.refundfence.csv.CsvFile;
 import dev.refundfence.engine.settlement.OpenDifferences;
@@ -56,7 +57,6 @@ public final class Settlements {
     // account. A shorter one may just hold the refunds of other systems that share our account.
     private static final int MIN_LINES_FOR_ACCOUNT_WARNING = 20;
 
-    private static final long MAX_BYTES = 1L << 30;
     private static final int MAX_NAME_LENGTH = 200;
     private static final int MAX_FILES_LISTED = 100;
 
@@ -110,11 +110,12 @@ public final class Settlements {
     public SettlementFile upload(String provider, InputStream bytes, UploadOptions options, String operator)
             throws IOException {
         SettlementAccount account = accountOrThrow(provider);
-        UploadedFile upload = new UploadedFile();
+        UploadedTable upload = account.newTable();
         Runnable releaseSlot = () -> {};
         Thread storing = null;
         try {
-            String sha256 = upload.receive(bytes, MAX_BYTES);
+            upload.receive(bytes);
+            String sha256 = upload.sha256();
             SettlementFile known = files.find(provider, account.account(), sha256);
             boolean needsNoStoring = known != null
                     && (known.state().equals(SettlementFile.DONE) || fileIdsInProgress.contains(known.id()));
@@ -145,6 +146,9 @@ public final class Settlements {
                     .start(() -> storeAndCompare(file, upload, account, releaseSlotWhenDone));
             awaitBriefly(storing);
             return fileOrThrow(file.id());
+        } catch (InvalidFileException unreadable) {
+            throw new ProblemException(
+                    OperatorProblem.FILE_INVALID, "nothing was stored, because of " + unreadable.getMessage());
         } finally {
             if (storing == null) {
                 releaseSlot.run();
@@ -265,7 +269,7 @@ public final class Settlements {
         }
     }
 
-    private static SettlementFileCheck validate(UploadedFile upload, SettlementAccount account, @Nullable Long refunds)
+    private static SettlementFileCheck validate(UploadedTable upload, SettlementAccount account, @Nullable Long refunds)
             throws IOException {
         try (CsvFile csv = upload.openCsv()) {
             SettlementFileCheck check = new SettlementFileCheck(csv, account);
@@ -291,7 +295,7 @@ public final class Settlements {
     }
 
     private void storeAndCompare(
-            SettlementFile file, UploadedFile upload, SettlementAccount account, Runnable releaseSlot) {
+            SettlementFile file, UploadedTable upload, SettlementAccount account, Runnable releaseSlot) {
         fileIdsInProgress.add(file.id());
         try (upload) {
             if (file.state().equals(SettlementFile.STORING)) {
@@ -307,7 +311,7 @@ public final class Settlements {
         countOpenDifferences();
     }
 
-    private void storeLines(SettlementFile file, UploadedFile upload, SettlementAccount account) throws IOException {
+    private void storeLines(SettlementFile file, UploadedTable upload, SettlementAccount account) throws IOException {
         List<SettlementLine> batch = new ArrayList<>();
         AtomicLong read = new AtomicLong();
         try (CsvFile csv = upload.openCsv()) {

@@ -1,8 +1,6 @@
 package dev.refundfence.app.upload;
 
 import dev.refundfence.core.Sha256;
-import dev.refundfence.csv.CsvFile;
-import dev.refundfence.csv.TextFiles;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
 import java.io.Closeable;
@@ -75,11 +73,6 @@ public final class UploadedFile implements Closeable {
     /** Opens the copy from its start. The stream need not be closed. Use only the stream that was opened last. */
     public InputStream open() throws IOException {
         return StreamUtils.nonClosing(Channels.newInputStream(copy.position(0)));
-    }
-
-    /** Opens the copy as CSV from its start. Throws {@link IllegalArgumentException} if the header is unreadable. */
-    public CsvFile openCsv() throws IOException {
-        return new CsvFile(TextFiles.open(open()));
     }
 
     @Override

@@ -13,7 +13,6 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -34,12 +33,19 @@ class BatchFileParserTest {
                 "\uFEFFOperation_Key;Payment_ID;Amount;Currency;;\r\nk;p;12,50;eur;;\r\n;;;;;\r\n;;;;;",
                 "currency\tamount\tpayment_id\toperation_key\nEUR\t 12.5 \tp\tk\n\n",
                 "operation_key,payment_id,amount,currency\nk,p,12.50,EUR",
+                "operation_key,payment_id,amount,currency,customer\nk,p,12.50,EUR,Ann",
+                "operation_key,payment_id,amount,currency,,\nk,p,12.50,EUR\n",
+                "sep=;\r\noperation_key;payment_id;amount;currency\r\nk;p;12,50;EUR\r\n",
+                "Refunds, May\nExported;2026-05-31\n\noperation_key;payment_id;amount;currency\nk;p;12,50;EUR\n",
+                "operation_key, payment_id, amount, currency\nk, p, \"12,50\", EUR\n",
+                "operation_key\treason\tpayment_id\tamount\tcurrency\nk\t\tp\t12.50\tEUR\n",
                 "operation_key,payment_id,amount,currency,reason\nk,p,12.50,EUR,\"late, again\"",
                 "operation_key,payment_id,amount,currency,outcome,code,detail\nk,p,12.50,EUR,rejected,x,y\n"
             })
     void different_delimiters_and_header_styles_parse_to_same_refund(String text) throws IOException {
         assertThat(requests(text)).singleElement().satisfies(request -> {
             assertThat(request.key().value() + " " + request.paymentId()).isEqualTo("k p");
+            assertThat(request.export().mayBeCutOff()).isFalse();
             assertThat(new Money(request.amountMinor(), request.currency())).isEqualTo(new Money(1250, "EUR"));
         });
     }
@@ -107,6 +113,27 @@ class BatchFileParserTest {
         assertThat(lines.getLast()).isInstanceOf(BatchLine.Parsed.class);
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "operation_key,payment_id,currency,amount\nk,p,EUR,5\nl,p,EUR,10",
+                "operation_key,payment_id,currency,amount,,\nk,p,EUR,5\nl,p,EUR,10",
+                "payment_id,amount,currency,Operation_Key\np,5,EUR,k\np,5,EUR,l",
+                "operation_key,amount,currency,payment_id\nk,5,EUR,p\nl,5,EUR,p",
+                "operation_key,payment_id,amount,currency,warnings\nk,p,5,EUR,\nl,p,10,EUR,may_be_cut_off\n"
+            })
+    void last_line_needs_confirmation_if_its_amount_or_id_may_be_cut_off(String text) throws IOException {
+        assertThat(requests(text))
+                .extracting(request -> request.export().mayBeCutOff())
+                .containsExactly(false, true);
+    }
+
+    @Test
+    void totals_row_is_left_out() throws IOException {
+        assertThat(read(utf8(HEADER + "total,p,5,EUR\nTotal,,5,\n")))
+                .hasExactlyElementsOfTypes(BatchLine.Parsed.class, BatchLine.LeftOut.class);
+    }
+
     @Test
     void duplicate_row_without_an_amount_is_skipped() throws IOException {
         List<BatchLine> lines = read(utf8(HEADER + "k,p,90,EUR\nk,p,,\nk,,,\nl,q,,\n"));
@@ -124,13 +151,17 @@ class BatchFileParserTest {
     void malformed_file_is_rejected_with_line_number() {
         String good = HEADER + "k,p,5,EUR\n\n";
 
-        assertThat(rejection(good + "l,p,5")).startsWith("line_malformed line 4");
+        assertThat(rejection(good + "l,p,5\n")).startsWith("line_malformed line 4");
         assertThat(rejection(good + "l,p,5,50,EUR\n")).startsWith("line_malformed line 4");
         assertThat(rejection(good + "l,\"p,5,EUR\nm,p,5,EUR\n")).startsWith("line_malformed line 4");
         assertThat(rejection(good + "l," + "p".repeat(8_000) + ",5,EUR\n")).startsWith("line_malformed line 4");
-        assertThat(rejection(good + "l,p,5,EU")).startsWith("file_truncated line 4");
-        assertThat(rejection("operation_key,payment_id,currency,amount\nk,p,EUR,10"))
-                .startsWith("file_truncated line 2");
+        assertThat(rejection(good + "l,p,5")).startsWith("file_truncated line 4");
+        assertThat(rejection("operation_key,payment_id,currency,amount,reason,\nk,p,EUR,5,\nl,p,EUR,1,200.00,\n"))
+                .startsWith("line_malformed line 3");
+        assertThat(rejection("k,p,5,EUR\n" + HEADER + "l,p,5,EUR\n")).contains("line 1 looks like data");
+        assertThat(rejection("Refunds\n\noperation_key,amount\nk,5\n")).startsWith("header_invalid line 3");
+        assertThat(rejection("\"" + HEADER.strip() + "\"\n\"k,p,5,EUR\"\n")).contains("line 1", "in one cell");
+        assertThat(rejection(good + "\"l,p,5,EUR\"\n")).contains("line 4", "in one cell");
         assertThat(rejection(HEADER)).startsWith("no_lines line 2");
     }
 
@@ -176,11 +207,7 @@ class BatchFileParserTest {
     }
 
     private static List<BatchLine> read(byte[] bytes) throws IOException {
-        try (CsvFile csv = new CsvFile(TextFiles.open(new ByteArrayInputStream(bytes)))) {
-            List<BatchLine> lines = new ArrayList<>();
-            new BatchFileParser(csv, SHOP, null).forEachRemaining(lines::add);
-            return lines;
-        }
+        return Exports.parse(bytes, null);
     }
 
     private static byte[] utf8(String text) {

@@ -79,7 +79,15 @@ class ExcelFileTest {
                 .startsWith("workbook_unsupported line 2: the row is hidden");
         assertThat(rejection(new Workbook(HEADER, GOOD).with(Workbook.SECOND_SHEET, Workbook.sheet(HEADER))))
                 .startsWith("workbook_unsupported line 1: a second sheet");
-        assertThat(rejection(new Workbook(row(1, "Orders of May"), GOOD))).contains("line 2", "delete any title");
+    }
+
+    @Test
+    void title_above_the_header_is_skipped() throws IOException {
+        byte[] file = new Workbook(
+                        row(1, "Orders of May"), row(3, "id", "Amount", "Name"), row(4, "ch_1", number("45")))
+                .bytes();
+
+        assertThat(Exports.describe(file, MAPPING)).containsExactly("ch_1 45.00 EUR");
     }
 
     @Test

@@ -20,6 +20,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** An export is read as its uploader says, gives the same keys every time, and nothing in it is guessed. */
 class ExportTest {
@@ -130,6 +131,12 @@ class ExportTest {
             45,5     | eur | ch_1 45.50 EUR
             1,200.00 | usd | ch_1 1200.00 USD
             1.200,00 | eur | ch_1 1200.00 EUR
+            1 200,5  | eur | ch_1 1200.50 EUR
+            1’200.00 | chf | ch_1 1200.00 CHF
+            45,00 €  | eur | ch_1 45.00 EUR
+            $45.00   | usd | ch_1 45.00 USD
+            $45.00   | eur | amount_unreadable
+            1,20.00  | eur | amount_unreadable
             4500.00  | jpy | ch_1 4500 JPY
             4500.50  | jpy | amount_unreadable
             1.000    | jpy | amount_unreadable
@@ -175,10 +182,25 @@ class ExportTest {
     }
 
     @Test
-    void rejects_csv_whose_last_value_may_be_cut_off() throws IOException {
-        assertThatThrownBy(() -> read("id,Status\nch_1,Paid\nch_2,Fai", ALL))
-                .hasMessageStartingWith("line 3: the file ends");
+    void line_needs_confirmation_if_its_status_may_be_cut_off() throws IOException {
+        assertThat(read("id,Status\nch_1,Paid\nch_2,Fai", ALL)).containsExactly("ch_1 all", "ch_2 all, may be cut off");
+        assertThat(read("id,Status\nch_1,Pai", ALL + "&statuses=paid")).containsExactly("ch_1 all, may be cut off");
+        assertThat(read("id,Status\nch_1,Failed", ALL)).containsExactly("Status: failed");
         assertThat(read("id,Name\nch_1,An", ALL)).containsExactly("ch_1 all");
+        assertThat(read("Psp Reference,Amount,Record Type\nP1,5,Settled\nP2,5,Settled\nP1,5,Refun", ADYEN))
+                .containsExactly("P1 all, may be cut off", "P2 all");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "Orders,,\n\n", "Report,Orders\nExported,2026-05-31\n", "Order,,Buyer\n"})
+    void title_and_totals_are_not_refunded(String title) throws IOException {
+        assertThat(read(title + "id,Amount,Name\nch_1,5,Ann\nch_2,5,Bob\nTotal,10,\n", ALL))
+                .containsExactly("ch_1 all", "ch_2 all", BatchFileParser.TOTALS_ROW);
+    }
+
+    @Test
+    void row_with_more_values_than_the_header_has_names_is_not_taken_for_the_header() throws IOException {
+        assertThat(read("id,,\nch_1,Ann,Lee\nch_2,Bob,5\n", ALL)).containsExactly("ch_1 all", "ch_2 all");
     }
 
     @ParameterizedTest

@@ -43,7 +43,7 @@ final class Exports {
     }
 
     /** In {@code query}, which is not encoded, a later parameter replaces an earlier one. */
-    static List<BatchLine> parse(byte[] file, String query) throws IOException {
+    static List<BatchLine> parse(byte[] file, @Nullable String query) throws IOException {
         return read(file, query).lines();
     }
 
@@ -102,7 +102,8 @@ final class Exports {
     private static String describe(BatchLine.Request request) {
         return request.paymentId() + " "
                 + (request.amountMinor() == null ? "all" : new Money(request.amountMinor(), request.currency()))
-                + (request.export().showsRefund() ? ", refunded in file" : "");
+                + (request.export().showsRefund() ? ", refunded in file" : "")
+                + (request.export().mayBeCutOff() ? ", may be cut off" : "");
     }
 
     private static ExportMapping mapping(String query) {

@@ -72,7 +72,7 @@ class BatchUploadTest {
     void damaged_file_is_rejected_with_line_number() {
         Response cutOff = Http.send(upload(file + "k,p,5,EUR\n".repeat(600) + "l,p"));
 
-        assertThat(cutOff.brief()).isEqualTo("422 line_malformed");
+        assertThat(cutOff.brief()).isEqualTo("422 file_truncated");
         assertThat(cutOff.text("detail")).contains("line 603");
         assertThat(Http.send(upload("")).brief()).isEqualTo("422 file_unreadable");
         assertThat(shop.post("/v1/batches?name=" + name, null, file).brief()).isEqualTo("415 media_type_unsupported");

@@ -3,8 +3,9 @@ package dev.refundfence.app.settlement;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import dev.refundfence.app.batch.UploadedTable;
+import dev.refundfence.app.batch.Workbook;
 import dev.refundfence.csv.CsvFile;
-import dev.refundfence.csv.TextFiles;
 import dev.refundfence.services.Folders;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -128,15 +129,14 @@ class SettlementFileCheckTest {
     @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
             PLAIN  | succeeded           | chargeback          | status must be succeeded, failed or returned
             STRIPE | refund_failure      | dispute             | negative for a dispute
-            STRIPE | -25.00              | -25,00              | line 3: gross is '-25,00'
-            STRIPE | -25.00              | -1,025.00           | line 3: gross is '-1,025.00'
+            STRIPE | -25.00              | -2,500              | line 3: gross is '-2,500'
             STRIPE | -25.00              | -2.500              | line 3: gross is '-2.500'
             STRIPE | -25.00              | -2.5E+01            | line 3: gross is '-2.5E+01'
             STRIPE | -25.00              | -0.00               | above zero
             STRIPE | -25.00              | 25.00               | negative for a refund
             STRIPE | "700"               | "700.50"            | smallest unit of JPY
             STRIPE | "jpy"               | "yen"               | line 4: currency is 'yen'
-            STRIPE | 2026-12-23 09:26:31 | 23.12.2026 09:26    | line 3: created_utc is '23.12.2026 09:26'
+            STRIPE | 2026-12-23 09:26:31 | 01/02/2026 09:26    | line 3: created_utc is '01/02/2026 09:26'
             STRIPE | 2026-12-23 09:26:31 | 2026-13-23 09:26:31 | line 3: created_utc
             STRIPE | re_1                | txn_2               | starts with re_
             STRIPE | "refund_failure"    | "dispute_reversal"  | a dispute ID, not a refund ID
@@ -165,16 +165,23 @@ class SettlementFileCheckTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
             STRIPE | -25.00             | -25
+            STRIPE | -25.00             | -25,00
+            ADYEN  | 2026-12-23 10:00:00 | 23.12.2026 10:00
+            ADYEN  | 2026-12-23 10:00:00 | 2026/12/23 10:00
+            ADYEN  | 2026-12-23 10:00:00 | 23/12/2026 10:00
+            ADYEN  | 2026-12-23 10:00:00 | 12/23/2026 10:00
+            PLAIN  | EUR,succeeded      | eur,Succeeded
             STRIPE | -25.00             | -25.0
             STRIPE | "refund",          | "Refund",
             ADYEN  | 1.250              | 1.25
             PAYPAL | Transaction Debit  | Transaction  Debit
             """)
-    void parsing_ignores_letter_case_and_trailing_zeros(SampleFormat format, String right, String changed)
-            throws IOException {
+    void reformatted_value_gives_the_same_result(SampleFormat format, String right, String changed) throws IOException {
         assertThat(FILES.get(format)).contains(right);
         assertThat(lines(check(format, FILES.get(format).replace(right, changed))))
                 .isEqualTo(lines(check(format)));
+        assertThat(period(check(format, FILES.get(format).replace(right, changed))))
+                .isEqualTo(period(check(format)));
     }
 
     @ParameterizedTest
@@ -239,6 +246,35 @@ class SettlementFileCheckTest {
         assertThatIllegalArgumentException().isThrownBy(() -> check(format, whole.substring(0, whole.length() - 12)));
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void title_above_the_header_is_skipped(SampleFormat format) throws IOException {
+        assertThat(check(format, "Report for May\n" + FILES.get(format)).firstLines())
+                .hasSameSizeAs(check(format).firstLines());
+    }
+
+    @Test
+    void warns_if_the_last_value_may_be_cut_off() throws IOException {
+        String cut = "provider_refund_id,currency,status,amount_minor\nre_1,EUR,succeeded,25";
+
+        assertThat(check(SampleFormat.PLAIN, cut).warning()).contains("amount_minor on line 2 may be cut off");
+        assertThat(check(SampleFormat.PLAIN, FILES.get(SampleFormat.PLAIN).strip())
+                        .warning())
+                .isNull();
+    }
+
+    @Test
+    void reads_a_workbook() throws IOException {
+        byte[] file = new Workbook(
+                        Workbook.row(1, "created_utc", "reporting_category", "source_id", "gross", "currency"),
+                        Workbook.row(
+                                2, "<c s=\"1\"><v>46154.5</v></c>", "refund", "re_1", Workbook.number("-25.5"), "eur"))
+                .bytes();
+
+        assertThat(lines(check(SampleFormat.STRIPE, file))).containsExactly("2 re_1 succeeded 25.50 EUR [] null");
+        assertThat(period(check(SampleFormat.STRIPE, file))).startsWith("2026-05-12T12:00:00Z");
+    }
+
     @Test
     void totals_row_must_match_the_rows_above_it() throws IOException {
         String stripe = FILES.get(SampleFormat.STRIPE);
@@ -292,10 +328,16 @@ class SettlementFileCheckTest {
     }
 
     private static SettlementFileCheck check(SampleFormat configured, String text) throws IOException {
-        try (CsvFile csv =
-                new CsvFile(TextFiles.open(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8))))) {
-            return new SettlementFileCheck(
-                    csv, new SettlementAccount("cards", "Shop/live", configured.installed(), Duration.ZERO));
+        return check(configured, text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static SettlementFileCheck check(SampleFormat configured, byte[] file) throws IOException {
+        var account = new SettlementAccount("cards", "Shop/live", configured.installed(), Duration.ZERO);
+        try (UploadedTable table = account.newTable()) {
+            table.receive(new ByteArrayInputStream(file));
+            try (CsvFile csv = table.openCsv()) {
+                return new SettlementFileCheck(csv, account);
+            }
         }
     }
 

@@ -4,13 +4,15 @@ import java.io.BufferedReader;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.Comparator;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.stream.Stream;
+import java.util.Objects;
+import java.util.function.Predicate;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVParser;
 import org.apache.commons.csv.CSVRecord;
@@ -19,25 +21,53 @@ import org.jspecify.annotations.Nullable;
 /** Reads a CSV file with a header row by row, in the formats that spreadsheets save. Not thread-safe. */
 public final class CsvFile implements Closeable {
 
+    private static final int ROWS_SEARCHED_FOR_HEADER = 20;
+    // This happens when a spreadsheet that expects another delimiter opens and saves the file.
+    private static final String IN_ONE_CELL =
+            "the whole line is in one cell; use the original file, or split the column (in Excel: Text to Columns)";
+
     private final BoundedReader reader;
     private final char delimiter;
     private final CSVParser parser;
     private final Iterator<CSVRecord> records;
+    private final Deque<CSVRecord> rowsAhead = new ArrayDeque<>();
+    private final long headerLine;
     private final List<String> headerAsWritten;
     private List<String> header;
-    private boolean hasReadFailed;
+    // How many cells each row must have. Zero until a row has fitted the header.
+    private int width;
+    // The syntax error that follows rowsAhead.
+    private @Nullable String readError;
+    private boolean isAtEnd;
     private boolean allowsUndecodable;
     private boolean allowsUnnamedColumns;
 
-    /** Reads the header. Open {@code text} with {@link TextFiles#open}. Throws {@link IllegalArgumentException} if there is no header. */
+    /** Reads the first row as the header. Open {@code text} with {@link TextFiles#open}. Throws {@link IllegalArgumentException} if there is none. */
     public CsvFile(BufferedReader text) throws IOException {
-        delimiter = delimiterOf(TextFiles.preview(text));
+        this(text, _ -> true);
+    }
+
+    /**
+     * Like the other constructor, but skips a title above the header.
+     *
+     * @param isKnownHeader tests a row's names, as {@link #header} would return them. If it accepts none of the first rows, the header is
+     *     found by its shape
+     */
+    public CsvFile(BufferedReader text, Predicate<List<String>> isKnownHeader) throws IOException {
+        delimiter = TableStart.readDelimiter(text);
         reader = new BoundedReader(text);
         parser = CSVParser.parse(
-                reader, CSVFormat.RFC4180.builder().setDelimiter(delimiter).get());
+                reader,
+                CSVFormat.RFC4180
+                        .builder()
+                        .setDelimiter(delimiter)
+                        .setIgnoreSurroundingSpaces(true)
+                        .get());
         records = parser.iterator();
         try {
-            headerAsWritten = readHeader();
+            CSVRecord row = readHeader(isKnownHeader);
+            headerLine = row.getRecordNumber();
+            headerAsWritten = row.stream().map(CsvFile::withSingleBlanks).toList();
         } catch (IOException invalid) {
             text.close();
             throw new IllegalArgumentException("the header cannot be read: " + invalid.getMessage(), invalid);
@@ -45,29 +75,38 @@ public final class CsvFile implements Closeable {
         header = normalizeNames(headerAsWritten);
     }
 
-    // The most frequent candidate in the first line that has any, outside quotes. A column may be named "Amount,
-    // gross".
-    private static char delimiterOf(String start) {
-        return start.replaceAll("\"[^\"]*\"", "")
-                .lines()
-                .flatMap(line -> Stream.of('\t', ';', ',')
-                        .filter(candidate -> line.indexOf(candidate) >= 0)
-                        .max(Comparator.comparingLong(candidate ->
-                                line.chars().filter(c -> c == candidate).count()))
-                        .stream())
-                .findFirst()
-                .orElse(',');
-    }
-
-    private List<String> readHeader() throws IOException {
-        List<String> names = nextCells();
-        if (names.isEmpty()) {
-            throw new IOException("the file is empty");
+    private CSVRecord readHeader(Predicate<List<String>> isKnownHeader) throws IOException {
+        readAhead(ROWS_SEARCHED_FOR_HEADER);
+        if (rowsAhead.isEmpty()) {
+            throw new IOException(Objects.requireNonNullElse(readError, "the file is empty"));
         }
+        int position = TableStart.findHeader(peek(), row -> isKnownHeader.test(named(normalizeNames(row))));
+        CSVRecord names = List.copyOf(rowsAhead).get(position);
         if (names.stream().anyMatch(TextFiles::isUndecodable)) {
             throw new IOException(TextFiles.WRONG_ENCODING);
         }
-        return names.stream().map(CsvFile::withSingleBlanks).toList();
+        if (TableStart.isInOneCell(names.toList())) {
+            throw new IOException(IN_ONE_CELL);
+        }
+        for (int i = 0; i < position; i++) {
+            CSVRecord above = rowsAhead.remove();
+            // Sorting a sheet can move its header below some refunds.
+            if (TableStart.mayBeData(above.toList())) {
+                throw new IOException("the column names are on line " + names.getRecordNumber() + ", but line "
+                        + above.getRecordNumber() + " looks like data; move it below the column names, or delete it");
+            }
+        }
+        return rowsAhead.remove();
+    }
+
+    /** The cells of some of the rows that {@link #next} will return. Before its first call, these are the first rows below the header. */
+    public List<List<String>> peek() {
+        return rowsAhead.stream().map(CSVRecord::toList).toList();
+    }
+
+    /** The header's {@linkplain CsvRow#number row number}. */
+    public long headerLine() {
+        return headerLine;
     }
 
     /** Allows values in columns that have no header. Read those values with {@link CsvRow#cell}. */
@@ -88,6 +127,7 @@ public final class CsvFile implements Closeable {
     /** Uses this row as the header for the rows after it. Use it for files whose header is not the first row. */
     public void useAsHeader(CsvRow row) {
         header = normalizeNames(row.cells());
+        width = 0;
     }
 
     private static List<String> normalizeNames(List<String> names) {
@@ -105,22 +145,33 @@ public final class CsvFile implements Closeable {
      * omitted, and their cells must be empty.
      */
     public List<String> header() {
-        return header.stream().filter(name -> !name.isEmpty()).toList();
+        return named(header);
+    }
+
+    private static List<String> named(List<String> names) {
+        return names.stream().filter(name -> !name.isEmpty()).toList();
     }
 
     /** The next non-empty row; null at the end. A syntax error, such as an unclosed quote, gives one last row that has the error. */
     public @Nullable CsvRow next() {
-        try {
-            List<String> cells = hasReadFailed ? List.of() : nextCells();
-            Map<String, String> fields = new HashMap<>();
-            for (int i = 0; i < Math.min(cells.size(), header.size()); i++) {
-                fields.put(header.get(i), cells.get(i).strip());
-            }
-            return cells.isEmpty() ? null : new CsvRow(parser.getRecordNumber(), cells, fields, rowError(cells));
-        } catch (IOException unreadable) {
-            hasReadFailed = true;
-            return new CsvRow(parser.getRecordNumber() + 1, List.of(), Map.of(), "" + unreadable.getMessage());
+        // One more than is returned, to know whether this row is the last.
+        readAhead(2);
+        CSVRecord row = rowsAhead.poll();
+        if (row == null) {
+            String error = readError;
+            readError = null;
+            return error == null ? null : new CsvRow(parser.getRecordNumber() + 1, List.of(), Map.of(), error, false);
         }
+        List<String> cells = row.toList();
+        Map<String, String> fields = new HashMap<>();
+        for (int i = 0; i < Math.min(cells.size(), header.size()); i++) {
+            fields.put(header.get(i), cells.get(i).strip());
+        }
+        boolean isUnfinished = isAtEnd
+                && readError == null
+                && parser.getRecordNumber() == row.getRecordNumber()
+                && "\r\n\"".indexOf(reader.lastCharacter()) < 0;
+        return new CsvRow(row.getRecordNumber(), cells, fields, rowError(cells), isUnfinished);
     }
 
     /** A comma, a semicolon or a tab. */
@@ -128,27 +179,38 @@ public final class CsvFile implements Closeable {
         return delimiter;
     }
 
-    /**
-     * Whether the file may be truncated, because this row ends without a line break or a closing quote. Call it with the last row, after
-     * {@link #next} has returned null.
-     */
+    /** Whether the file seems to be truncated in this row: it is the last, and lacks both a line break and some of its cells. */
     public boolean isUnfinished(CsvRow last) {
-        return parser.getRecordNumber() == last.number() && "\r\n\"".indexOf(reader.lastCharacter()) < 0;
+        return last.mayBeCutOff(last.size() - 1) && last.size() < namedWidth();
     }
 
-    private List<String> nextCells() throws IOException {
+    private void readAhead(int rows) {
         try {
-            while (records.hasNext()) {
-                List<String> cells = records.next().toList();
-                reader.lineEnded();
-                if (!cells.stream().allMatch(String::isBlank)) {
-                    return cells;
+            while (!isAtEnd && rowsAhead.size() < rows) {
+                isAtEnd = !records.hasNext();
+                if (!isAtEnd) {
+                    CSVRecord row = records.next();
+                    reader.lineEnded();
+                    if (!row.stream().allMatch(String::isBlank)) {
+                        rowsAhead.add(row);
+                    }
                 }
             }
-            return List.of();
         } catch (UncheckedIOException unreadable) {
-            throw unreadable.getCause();
+            isAtEnd = true;
+            readError = ""
+                    + Objects.requireNonNullElse(unreadable.getCause(), unreadable)
+                            .getMessage();
         }
+    }
+
+    /** The number of columns up to the last that has a name. */
+    private int namedWidth() {
+        int named = header.size();
+        while (named > 0 && header.get(named - 1).isEmpty()) {
+            named--;
+        }
+        return named;
     }
 
     private @Nullable String rowError(List<String> cells) {
@@ -159,12 +221,19 @@ public final class CsvFile implements Closeable {
         if (!allowsUndecodable && cells.stream().anyMatch(TextFiles::isUndecodable)) {
             return TextFiles.WRONG_ENCODING;
         }
-        if (cells.size() != header.size()) {
-            return "the line has " + cells.size() + " columns, but the header has " + header.size()
-                    + (cells.size() < header.size()
-                            ? "; if this is the last line, the file is truncated"
-                            : "; put quotes around any field that contains the delimiter");
+        // Rows may lack the header's empty last columns. But all must agree, because a row with one more cell may have
+        // an unquoted 1,200.
+        int expected = width == 0 ? Math.clamp(cells.size(), namedWidth(), header.size()) : width;
+        if (cells.size() < expected && TableStart.isInOneCell(cells)) {
+            return IN_ONE_CELL;
         }
+        if (cells.size() != expected) {
+            return "the line has " + cells.size() + " columns, but the table has " + expected
+                    + (cells.size() < expected
+                            ? "; add the missing cells. If this is the last line, the file is truncated"
+                            : "; give every column a name, and put quotes around any field that contains the delimiter");
+        }
+        width = expected;
         for (int i = 0; i < cells.size(); i++) {
             if (!allowsUnnamedColumns
                     && header.get(i).isEmpty()

@@ -2,17 +2,27 @@ package dev.refundfence.csv;
 
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** One row of a {@link CsvFile}. Reading an invalid value, or a named field of a malformed row, throws {@link IllegalArgumentException}. */
 public final class CsvRow {
 
+    private static final Pattern TOTALS_LABEL = Pattern.compile("(?i)(totals?|合計|總計):?");
+
     private final long number;
     private final List<String> cells;
     private final Map<String, String> fields;
     private final @Nullable String error;
+    private final boolean endsWithoutLineBreak;
 
-    CsvRow(long number, List<String> cells, Map<String, String> fields, @Nullable String error) {
+    CsvRow(
+            long number,
+            List<String> cells,
+            Map<String, String> fields,
+            @Nullable String error,
+            boolean endsWithoutLineBreak) {
+        this.endsWithoutLineBreak = endsWithoutLineBreak;
         this.cells = cells;
         this.number = number;
         this.fields = fields;
@@ -30,6 +40,21 @@ public final class CsvRow {
             throw new IllegalArgumentException(error);
         }
         return position < cells.size() ? cells.get(position).strip() : "";
+    }
+
+    /** The number of cells, including empty ones. */
+    public int size() {
+        return cells.size();
+    }
+
+    /** Whether the file ends in this cell, without a line break or a closing quote. Its {@code 10} may then have been {@code 105.00}. */
+    public boolean mayBeCutOff(int position) {
+        return endsWithoutLineBreak && position == cells.size() - 1;
+    }
+
+    /** Whether the first cell is a label such as "Total". */
+    public boolean isTotals() {
+        return TOTALS_LABEL.matcher(cell(0)).matches();
     }
 
     List<String> cells() {

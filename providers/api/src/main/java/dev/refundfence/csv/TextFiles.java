@@ -1,14 +1,15 @@
 package dev.refundfence.csv;
 
-import java.io.BufferedInputStream;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HexFormat;
+import org.apache.commons.io.ByteOrderMark;
+import org.apache.commons.io.input.BOMInputStream;
 
 /** Decodes files: UTF-8, unless a byte order mark says UTF-16, as Excel and PowerShell write it. No other encoding is guessed. */
 public final class TextFiles {
@@ -28,15 +29,12 @@ public final class TextFiles {
 
     /** Like {@link #open(Path)}. Closing the reader closes the stream. */
     public static BufferedReader open(InputStream stream) throws IOException {
-        InputStream bytes = new BufferedInputStream(stream);
-        bytes.mark(3);
-        String start = HexFormat.of().formatHex(bytes.readNBytes(3));
-        if (!start.equals("efbbbf")) {
-            bytes.reset();
-        }
-        boolean isUtf16 = start.startsWith("fffe") || start.startsWith("feff");
-        return new BufferedReader(
-                new InputStreamReader(bytes, isUtf16 ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8));
+        BOMInputStream bytes = BOMInputStream.builder()
+                .setInputStream(stream)
+                .setByteOrderMarks(ByteOrderMark.UTF_8, ByteOrderMark.UTF_16LE, ByteOrderMark.UTF_16BE)
+                .get();
+        return new BufferedReader(new InputStreamReader(
+                bytes, bytes.hasBOM() ? Charset.forName(bytes.getBOMCharsetName()) : StandardCharsets.UTF_8));
     }
 
     /** The start of the text, without consuming it. */

@@ -101,8 +101,8 @@ class DeskReconciliationIT {
                 var vera = DeskBrowser.withoutJavaScript(STACK.applicationUrl())) {
             ann.logIn(STACK.operators().first()).open("/desk/reconciliation");
 
-            assertThat(upload(ann, HEADER + line("re_excel", "\"-15,00\"")).text())
-                    .contains("Nothing was stored, because 1 of 1 lines are invalid.", "Line 2: gross is '-15,00'")
+            assertThat(upload(ann, HEADER + line("re_excel", "\"-1,500\"")).text())
+                    .contains("Nothing was stored, because 1 of 1 lines are invalid.", "Line 2: gross is '-1,500'")
                     .doesNotContain("Import despite the warning");
             assertThat(upload(ann, HEADER + line("re_lines", "\"a\n\nb\"")).text())
                     .contains("1 of 1 lines are invalid");

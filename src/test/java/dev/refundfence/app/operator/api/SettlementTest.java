@@ -184,7 +184,7 @@ class SettlementTest {
     @Test
     void failed_upload_reports_the_invalid_lines_and_stores_nothing() throws IOException {
         Path file = file(HEADER + lines("unstored", 228)
-                + ",a,5,eur,failed\n,a,-5,EUR,failed\n,a b,5,EUR,failed\n,a,5,EUR,failed,x\n\"a");
+                + ",a,5,EU,failed\n,a,-5,EUR,failed\n,a b,5,EUR,failed\n,a,5,EUR,failed,x\n\"a");
 
         assertThat(reconcile(file))
                 .contains(

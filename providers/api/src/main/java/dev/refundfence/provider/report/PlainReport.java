@@ -7,6 +7,7 @@ import dev.refundfence.csv.CsvRow;
 import dev.refundfence.provider.SettlementLine;
 import dev.refundfence.provider.SettlementLine.Status;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Stream;
 
 /** Reads our own settlement format, to which operators convert the files of a provider whose own format we cannot parse. */
@@ -32,14 +33,14 @@ public final class PlainReport extends Report {
                 row.number(),
                 row.optional("provider_key"),
                 ReportCells.id(row, "provider_refund_id"),
-                new Money(parseMinorUnits(row), row.text("currency")),
+                new Money(parseMinorUnits(row), row.text("currency").toUpperCase(Locale.ROOT)),
                 parseStatus(row));
     }
 
     /** The chargeback statuses are rejected, because this format has no column that could say which payment was charged back. */
     private static Status parseStatus(CsvRow row) {
         return Stream.of(Status.SUCCEEDED, Status.FAILED, Status.RETURNED)
-                .filter(status -> status.word().equals(row.text("status")))
+                .filter(status -> status.word().equalsIgnoreCase(row.text("status")))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("status must be succeeded, failed or returned"));
     }

@@ -8,9 +8,12 @@ import dev.refundfence.csv.LineErrors;
 import dev.refundfence.provider.SettlementLine;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +24,6 @@ import org.jspecify.annotations.Nullable;
  */
 public abstract class Report {
 
-    private static final Pattern TOTALS_ROW_LABEL = Pattern.compile("(?i)totals?:?");
     private static final Pattern REFUND_OR_DISPUTE = Pattern.compile("(?i)refund|dispute|chargeback");
     private static final int MAX_MESSAGE_LENGTH = 300;
     private static final int MAX_SKIPPED_TYPES = 20;
@@ -31,6 +33,8 @@ public abstract class Report {
     private final Map<String, Long> skippedByType = new TreeMap<>();
     private String accountInFile = "";
     private long rowCount;
+    private Predicate<String> isUsedColumn = _ -> true;
+    private @Nullable String cutOffWarning;
     private @Nullable Instant earliestTime;
     private @Nullable Instant latestTime;
 
@@ -59,7 +63,7 @@ public abstract class Report {
      * Call it after {@link #readAll}.
      */
     public final @Nullable String warning() {
-        String incomplete = incompletenessWarning();
+        String incomplete = Optional.ofNullable(incompletenessWarning()).orElse(cutOffWarning);
         if (configuredAccount.isEmpty() || accountInFile.isEmpty() || accountInFile.equals(configuredAccount)) {
             return incomplete;
         }
@@ -102,7 +106,7 @@ public abstract class Report {
             rowCount++;
             SettlementLine line = null;
             try {
-                if (TOTALS_ROW_LABEL.matcher(row.cell(0)).matches()) {
+                if (row.isTotals()) {
                     checkTotals(row);
                 } else {
                     line = read(row);
@@ -111,10 +115,23 @@ public abstract class Report {
                 errors.add(row.number(), Truncate.text("" + invalid.getMessage(), MAX_MESSAGE_LENGTH));
             }
             if (line != null) {
+                noteIfCutOff(row);
                 action.accept(line);
             }
         }
         return errors;
+    }
+
+    private void noteIfCutOff(CsvRow row) {
+        int last = row.size() - 1;
+        if (row.mayBeCutOff(last) && last < csv.headerAsWritten().size()) {
+            String column = csv.headerAsWritten().get(last).toLowerCase(Locale.ROOT);
+            // A status or a currency that is cut off is invalid, and so does not go unnoticed.
+            if (isUsedColumn.test(column) && !List.of("", "status", "currency").contains(column)) {
+                cutOffWarning = "the file ends without a line break, so " + column + " on line " + row.number()
+                        + " may be cut off";
+            }
+        }
     }
 
     public final long rowCount() {
@@ -152,10 +169,9 @@ public abstract class Report {
      */
     protected final void requireColumns(Columns used, String fix) {
         csv.allowUndecodable();
-        List<String> errors = used.validate(csv.header().stream()
-                .filter(name ->
-                        used.required().contains(name) || used.optional().contains(name))
-                .toList());
+        isUsedColumn = name -> used.required().contains(name) || used.optional().contains(name);
+        List<String> errors =
+                used.validate(csv.header().stream().filter(isUsedColumn).toList());
         if (!errors.isEmpty()) {
             throw new IllegalArgumentException(String.join("; ", errors) + ". " + fix);
         }

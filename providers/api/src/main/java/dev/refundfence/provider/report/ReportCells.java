@@ -3,6 +3,7 @@ package dev.refundfence.provider.report;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.Truncate;
 import dev.refundfence.csv.CsvRow;
+import dev.refundfence.csv.Numbers;
 import java.math.BigDecimal;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -16,8 +17,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parses the cells of settlement files. Only the provider's own notation is accepted. An amount may lack trailing zeros, but a comma in it
- * is rejected, because it may be a decimal or a thousands separator. An invalid value throws {@link IllegalArgumentException}.
+ * Parses the cells of settlement files. A value that a spreadsheet has reformatted is accepted only if that needs no guess, so {@code 1,200} and
+ * {@code 01/02/2026} are rejected. An invalid value throws {@link IllegalArgumentException}.
  */
 public final class ReportCells {
 
@@ -30,8 +31,10 @@ public final class ReportCells {
     private static final Pattern PROVIDER_KEY_PATTERN = Pattern.compile("[a-z0-9-]{16,52}");
     private static final Pattern DECIMAL = Pattern.compile("-?\\d{1,12}(\\.\\d{1,3})?");
     private static final Pattern DIGITS_ONLY = Pattern.compile("\\d{1,14}");
-    private static final Pattern TIME =
-            Pattern.compile("(2\\d{3})[-/](\\d\\d)[-/](\\d\\d)[ T](\\d\\d):(\\d\\d):(\\d\\d)(?: ([-+]\\d{4}))?");
+    private static final Pattern TIME = Pattern.compile(
+            "(2\\d{3})[-/](\\d\\d?)[-/](\\d\\d?)[ T](\\d\\d?):(\\d\\d)(?::(\\d\\d)(?:\\.\\d+)?)?(?: ([-+]\\d{4}))?");
+    private static final Pattern YEAR_LAST = Pattern.compile("(\\d\\d?)([./])(\\d\\d?)\\2(2\\d{3})( .*)");
+    private static final int MONTHS = 12;
     private static final int MAX_QUOTED_LENGTH = 40;
 
     private ReportCells() {}
@@ -71,7 +74,8 @@ public final class ReportCells {
     /** Parses an amount such as {@code -12.50}, and drops its sign. It may have two decimals, or more if its currency has more. */
     public static Money decimalAmount(CsvRow row, String column, String currencyColumn) {
         String currency = currency(row, currencyColumn);
-        BigDecimal major = DECIMAL.matcher(row.text(column)).matches() ? new BigDecimal(row.text(column)) : null;
+        String number = Numbers.plain(row.text(column));
+        BigDecimal major = isDecimal(number) ? new BigDecimal(number) : null;
         if (major == null || major.scale() > Math.max(2, Money.decimals(currency))) {
             throw invalid(
                     row,
@@ -97,7 +101,7 @@ public final class ReportCells {
     }
 
     public static Instant time(String name, String text, ZoneOffset offset) {
-        Matcher time = TIME.matcher(text);
+        Matcher time = TIME.matcher(withYearFirst(name, text));
         if (!time.matches()) {
             throw new IllegalArgumentException(invalidTimeMessage(name, text));
         }
@@ -108,11 +112,27 @@ public final class ReportCells {
                             groupAsInt(time, 3),
                             groupAsInt(time, 4),
                             groupAsInt(time, 5),
-                            groupAsInt(time, 6))
+                            time.group(6) == null ? 0 : groupAsInt(time, 6))
                     .toInstant(time.group(7) == null ? offset : ZoneOffset.of(time.group(7)));
         } catch (DateTimeException noSuchTime) {
             throw new IllegalArgumentException(invalidTimeMessage(name, text), noSuchTime);
         }
+    }
+
+    /** With points, the day always comes first. With slashes, that depends on the country. */
+    private static String withYearFirst(String name, String text) {
+        Matcher date = YEAR_LAST.matcher(text);
+        if (!date.matches()) {
+            return text;
+        }
+        int first = groupAsInt(date, 1);
+        int second = groupAsInt(date, 3);
+        boolean isDayFirst = date.group(2).equals(".") || first > MONTHS || first == second;
+        if (!isDayFirst && second <= MONTHS) {
+            throw new IllegalArgumentException(
+                    name + " is " + quoted(text) + ", in which either number may be the month" + SPREADSHEET_ADVICE);
+        }
+        return date.group(4) + "-" + (isDayFirst ? second + "-" + first : first + "-" + second) + date.group(5);
     }
 
     private static String invalidTimeMessage(String name, String text) {

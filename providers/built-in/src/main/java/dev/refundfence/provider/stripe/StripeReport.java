@@ -4,6 +4,7 @@ import dev.refundfence.core.Money;
 import dev.refundfence.csv.Columns;
 import dev.refundfence.csv.CsvFile;
 import dev.refundfence.csv.CsvRow;
+import dev.refundfence.csv.Numbers;
 import dev.refundfence.provider.SettlementLine;
 import dev.refundfence.provider.SettlementLine.Status;
 import dev.refundfence.provider.report.Report;
@@ -57,8 +58,9 @@ public final class StripeReport extends Report {
             extendPeriod(at);
         }
         String currency = row.text("currency").toLowerCase(Locale.ROOT);
-        if (ReportCells.isDecimal(row.text("gross")) && Money.isCurrency(currency.toUpperCase(Locale.ROOT))) {
-            BigDecimal amount = new BigDecimal(row.text("gross"));
+        String gross = Numbers.plain(row.text("gross"));
+        if (ReportCells.isDecimal(gross) && Money.isCurrency(currency.toUpperCase(Locale.ROOT))) {
+            BigDecimal amount = new BigDecimal(gross);
             grossByCurrency.merge(currency, amount, BigDecimal::add);
             grossByCurrency.merge("", amount, BigDecimal::add);
         }
@@ -79,7 +81,7 @@ public final class StripeReport extends Report {
 
     @Override
     protected void checkTotals(CsvRow row) {
-        String total = row.cell(csv.header().indexOf("gross"));
+        String total = Numbers.plain(row.cell(csv.header().indexOf("gross")));
         BigDecimal sum =
                 grossByCurrency.get(row.cell(csv.header().indexOf("currency")).toLowerCase(Locale.ROOT));
         if (sum != null
@@ -94,7 +96,7 @@ public final class StripeReport extends Report {
     private @Nullable SettlementLine parseLine(CsvRow row, Status status, @Nullable Instant at) {
         boolean ofDispute = status.isDispute();
         // An inquiry, or a dispute's fee by itself, moves none of the customer's money.
-        if (ofDispute && row.text("gross").matches("-?0+(\\.0+)?")) {
+        if (ofDispute && row.text("gross").matches("-?0+([.,]0+)?")) {
             countSkipped("dispute with zero amount");
             return null;
         }
