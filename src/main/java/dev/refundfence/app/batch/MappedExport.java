@@ -43,6 +43,8 @@ final class MappedExport {
     static final String REFUNDED_COLUMN = COLUMN_PREFIX + "refunded";
 
     private static final int MAX_OCCASION_LENGTH = 100;
+    // Such as -45.00, €-45.00 or -€45.00.
+    private static final Pattern NEGATIVE = Pattern.compile("\\p{Sc}?\\h?[-−]\\h?\\p{Sc}?\\h?\\d");
     private static final Pattern LOOKS_LIKE_AN_ID = Pattern.compile("(?=.*\\d)[\\w-]{10,}");
 
     private final ExportColumns columns;
@@ -331,7 +333,7 @@ final class MappedExport {
 
     /** Null unless the row is one step of a payment. */
     private PaymentRows.@Nullable Step stepOf(CsvRow row) {
-        if (!recognized.hasRowPerStep() || shownIdOf(row) == null || recognized.whyNotAPayment(row) != null) {
+        if (!recognized.hasRowPerStep() || shownIdOf(row) == null || whyNotAPayment(row) != null) {
             return null;
         }
         return new PaymentRows.Step(
@@ -349,7 +351,9 @@ final class MappedExport {
         }
         // If the provider can be asked, the check learns the amount of a partial refund and applies the duplicate rule.
         Status status = shownStatusOf(row);
-        return status == Status.REFUNDED || (status == Status.PARTLY_REFUNDED && !canAskProvider)
+        return negativeAmountColumn(row) != NONE
+                        || status == Status.REFUNDED
+                        || (status == Status.PARTLY_REFUNDED && !canAskProvider)
                 ? shownIdOf(row)
                 : null;
     }
@@ -393,13 +397,30 @@ final class MappedExport {
         if (BatchFileParser.isTotals(row, row.cell(idColumn()))) {
             return BatchFileParser.TOTALS_ROW;
         }
-        String whyNotAPayment = recognized.whyNotAPayment(row);
+        String whyNotAPayment = whyNotAPayment(row);
         if (whyNotAPayment != null) {
             return whyNotAPayment;
         }
         return hasWantedStatus(row) || isStatusMissing(row)
                 ? null
                 : columns.names().get(statusColumn) + ": " + RecognizedExport.statusWord(row.cell(statusColumn));
+    }
+
+    private @Nullable String whyNotAPayment(CsvRow row) {
+        int negative = negativeAmountColumn(row);
+        return negative == NONE
+                ? recognized.whyNotAPayment(row)
+                : columns.names().get(negative) + ": negative, so this is not a received payment";
+    }
+
+    /** An export that no provider recognizes can still list refunds, fees and payouts. In any language, their amounts are negative. */
+    private int negativeAmountColumn(CsvRow row) {
+        return IntStream.of(shownAmountColumn, amountColumn)
+                .filter(column -> column != NONE
+                        && !recognized.isFromProvider()
+                        && NEGATIVE.matcher(row.cell(column)).lookingAt())
+                .findFirst()
+                .orElse(NONE);
     }
 
     private boolean hasWantedStatus(CsvRow row) {

@@ -29,14 +29,14 @@ final class RecognizedExport {
     RecognizedExport(ExportColumns columns, ExportFormat format) {
         this.columns = columns;
         this.format = format;
-        Layout recognized = format.recognize(columns.lowerCaseNames());
+        Layout recognized = columns.layoutIn(format);
         layout = recognized == null ? NO_LAYOUT : recognized;
     }
 
     /** The names of the providers that recognize the file as their own export, sorted. */
     static List<String> findExporters(ExportColumns columns, Providers providers) {
         return providers.names().stream()
-                .filter(name -> providers.get(name).exportFormat().recognize(columns.lowerCaseNames()) != null)
+                .filter(name -> columns.layoutIn(providers.get(name).exportFormat()) != null)
                 .sorted()
                 .toList();
     }

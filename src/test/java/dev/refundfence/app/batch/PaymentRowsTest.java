@@ -10,6 +10,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -131,6 +132,46 @@ class PaymentRowsTest {
         assertThat(read(PAYPAL_HEADER, rows, PAYPAL))
                 .filteredOn(line -> !line.startsWith("Type:"))
                 .containsExactly("T1 all, refunded in file", "T2 all");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            Datum;Uhrzeit;Zeitzone;Name;Typ;Status;Währung;Brutto;Gebühr;Netto;Transaktionscode;Zugehöriger Transaktionscode | 10.07.2026;12:09:12;CET;%1$s;x;Abgeschlossen;EUR;%2$s;%3$s;%4$s | Transaktionscode
+            Date;Heure;Fuseau horaire;Description;Devise;Avant commission;Commission;Net;Solde;Numéro de transaction;Adresse email;Nom;Référence | 10/07/2026;12:09:12;CET;x;EUR;%2$s;0,00;%3$s;;%1$s;%4$s | Numéro de transaction
+            """)
+    void paypal_export_is_read_in_any_language(String header, String row, String idColumn) throws IOException {
+        String first = "1AA00000AA0000001";
+        String second = "2AA00000AA0000002";
+        List<String> rows = Stream.of(
+                        row.formatted("Ann", "1.060,00;-2,00;1.058,00", first, ""),
+                        row.formatted("", "60,00;-2,00;58,00", second, ""),
+                        row.formatted("Ann", "-20,00;0,00;-20,00", "3AA00000AA0000003", first),
+                        row.formatted("", "-58,00;0,00;-58,00", "4AA00000AA0000004", second),
+                        row.formatted("", "500,00;0,00;500,00", "5AA00000AA0000005", ""))
+                .map(line -> line + "\n")
+                .toList();
+
+        assertThat(read(header + "\n", rows, PAYPAL.replace("Transaction ID", idColumn)))
+                .containsExactly(
+                        first + " all, refunded in file",
+                        second + " all",
+                        "Gross: negative, so this is not a received payment",
+                        "Gross: negative, so this is not a received payment",
+                        "No payer and no fee, so this is not a received payment");
+        assertThat(Exports.summarize((header + "\n" + rows.getFirst()).getBytes(UTF_8))
+                        .guess())
+                .extracting("provider", "idColumn", "currency")
+                .containsExactly("paypal", idColumn, "EUR");
+    }
+
+    @Test
+    void negative_row_of_an_unknown_export_is_left_out_and_marks_its_payment() throws IOException {
+        assertThat(read(
+                        "ID;Bedrag\n",
+                        List.of("tr_1;45,00\n", "tr_1;-20,00\n"),
+                        "occasion=x&provider=mollie&provider_payment_id_column=ID&amount_column=Bedrag&currency=EUR"))
+                .containsExactly(
+                        "tr_1 45.00 EUR, refunded in file", "Bedrag: negative, so this is not a received payment");
     }
 
     @Test

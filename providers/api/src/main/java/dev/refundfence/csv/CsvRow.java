@@ -57,7 +57,8 @@ public final class CsvRow {
         return TOTALS_LABEL.matcher(cell(0)).matches();
     }
 
-    List<String> cells() {
+    /** The cells as they were written, including empty ones. */
+    public List<String> cells() {
         return cells;
     }
 

@@ -30,6 +30,16 @@ public interface ExportFormat {
     }
 
     /**
+     * Like {@link #recognize}, for a header that it does not know, such as one in another language.
+     *
+     * @param header the column names in lower case
+     * @param row the cells of one of the file's first rows; never more than the header has
+     */
+    default @Nullable Layout recognizeByRow(List<String> header, List<String> row) {
+        return null;
+    }
+
+    /**
      * Returns the meaning of one of the provider's own statuses, or null to look it up among the common ones.
      *
      * @param word the status in lower case, with a space in place of each underscore

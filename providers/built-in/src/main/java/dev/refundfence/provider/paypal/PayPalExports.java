@@ -1,14 +1,19 @@
 package dev.refundfence.provider.paypal;
 
+import dev.refundfence.core.Money;
 import dev.refundfence.csv.CsvRow;
+import dev.refundfence.csv.Numbers;
 import dev.refundfence.provider.ExportFormat;
+import dev.refundfence.provider.report.ReportCells;
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * PayPal's activity download in English. Besides sales it lists everything else that happened on the account, such as invoices, the
+ * PayPal's activity download and monthly statement, in any language. Besides sales it lists everything else that happened on the account, such as invoices, the
  * merchant's own purchases, holds and withdrawals, mostly with the status Completed. A pending sale can be listed again when it ends.
  */
 final class PayPalExports implements ExportFormat {
@@ -26,6 +31,58 @@ final class PayPalExports implements ExportFormat {
             Pattern.compile("\\b(chargeback|refund|reversal)\\b", Pattern.CASE_INSENSITIVE);
     private static final Pattern PAYMENT_TYPE = Pattern.compile("\\bpayment\\b", Pattern.CASE_INSENSITIVE);
 
+    private static final Pattern TIME_OF_DAY = Pattern.compile("\\d\\d?:\\d\\d(:\\d\\d)?");
+    // In every language, both files start with the date, the time and its zone, and have the currency, gross, fee and
+    // net side by side.
+    private static final int TIME = 1;
+    private static final int NAME_IN_ACTIVITY = 3;
+    private static final int CURRENCY_IN_ACTIVITY = 6;
+    private static final int CURRENCY_IN_STATEMENT = 4;
+    private static final int NAME_IN_STATEMENT = 11;
+
+    /** The cells of a row that need no language. {@code ids} has the positions of the transaction's ID and of the one that it refers to. */
+    private record Transaction(int currency, BigDecimal gross, BigDecimal fee, List<Integer> ids, boolean lacksName) {
+
+        static @Nullable Transaction of(List<String> row) {
+            for (int currency : List.of(CURRENCY_IN_ACTIVITY, CURRENCY_IN_STATEMENT)) {
+                List<BigDecimal> amounts = row.stream()
+                        .skip(currency + 1L)
+                        .limit(3)
+                        .map(Numbers::plain)
+                        .filter(ReportCells::isDecimal)
+                        .map(BigDecimal::new)
+                        .toList();
+                if (amounts.size() == 3
+                        && amounts.get(0).add(amounts.get(1)).compareTo(amounts.get(2)) == 0
+                        && Money.isCurrency(row.get(currency))
+                        && TIME_OF_DAY.matcher(row.get(TIME)).matches()) {
+                    List<Integer> ids = IntStream.range(currency, row.size())
+                            .filter(i -> PAYMENT_ID.matcher(row.get(i)).matches())
+                            .boxed()
+                            .toList();
+                    int name = currency == CURRENCY_IN_ACTIVITY ? NAME_IN_ACTIVITY : NAME_IN_STATEMENT;
+                    return new Transaction(
+                            currency,
+                            amounts.get(0),
+                            amounts.get(1),
+                            ids,
+                            name < row.size() && row.get(name).isBlank());
+                }
+            }
+            return null;
+        }
+
+        /** Null for an English file, whose types say more. */
+        static @Nullable Transaction inOtherLanguage(CsvRow row) {
+            return row.optional("transaction id") == null ? of(row.cells()) : null;
+        }
+
+        /** Such as a deposit or a currency conversion. A sale whose buyer's name was deleted still has a fee. */
+        boolean isWithinAccount() {
+            return lacksName && fee.signum() == 0;
+        }
+    }
+
     @Override
     public boolean isPaymentId(String text) {
         return PAYMENT_ID.matcher(text).matches();
@@ -41,6 +98,18 @@ final class PayPalExports implements ExportFormat {
         return isFromPayPal
                 ? new Layout("transaction id", "gross", "currency", "status", "invoice number", true)
                 : null;
+    }
+
+    @Override
+    public @Nullable Layout recognizeByRow(List<String> header, List<String> row) {
+        Transaction found = Transaction.of(row);
+        if (found == null || found.ids().isEmpty()) {
+            return null;
+        }
+        int currency = found.currency();
+        String status = currency == CURRENCY_IN_ACTIVITY ? header.get(currency - 1) : "";
+        return new Layout(
+                header.get(found.ids().getFirst()), header.get(currency + 1), header.get(currency), status, "", true);
     }
 
     @Override
@@ -62,11 +131,26 @@ final class PayPalExports implements ExportFormat {
         if (isOtherMemo || OTHER_TYPE.matcher(type).find()) {
             return "Type: " + type + " is not a received payment";
         }
-        return isDebit(row) ? "Gross: negative, so this is not a received payment" : null;
+        Transaction translated = Transaction.inOtherLanguage(row);
+        if (isDebit(row) || (translated != null && translated.gross().signum() < 0)) {
+            return "Gross: negative, so this is not a received payment";
+        }
+        return translated != null && translated.isWithinAccount()
+                ? "No payer and no fee, so this is not a received payment"
+                : null;
     }
 
     @Override
     public @Nullable String refundedPaymentId(CsvRow row) {
+        Transaction translated = Transaction.inOtherLanguage(row);
+        if (translated != null) {
+            // Without its type, a hold looks like a refund. That costs only a confirmation.
+            return translated.gross().signum() < 0
+                            && !translated.isWithinAccount()
+                            && translated.ids().size() > 1
+                    ? row.cell(translated.ids().getLast())
+                    : null;
+        }
         return isDebit(row) && REFUND_TYPE.matcher(typeOf(row)).find() ? row.optional("reference txn id") : null;
     }
 
