@@ -3,6 +3,7 @@ package dev.refundfence.app.settlement;
 import dev.refundfence.app.settings.InstalledProviders;
 import dev.refundfence.app.text.TextTables;
 import dev.refundfence.core.Money;
+import dev.refundfence.engine.settlement.DifferenceKind;
 import dev.refundfence.engine.settlement.Statement;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -44,8 +45,10 @@ public record StatementText(PrintWriter out, JsonNode statement) {
                 + text(content, "refund_lines") + " refund lines)");
         printLine("  SHA-256   " + text(content, "sha256"));
         printLine("  uploaded  " + formatTime(file, "uploaded_at") + " by " + text(file, "uploaded_by"));
-        printLine("  period    " + formatTime(statement, "since") + " to " + formatTime(statement, "until")
-                + ", compared at " + formatTime(statement, "made_at"));
+        String period = statement.hasNonNull("period_from")
+                ? formatTime(statement, "period_from") + " to " + formatTime(statement, "period_until")
+                : "unknown";
+        printLine("  period    " + period + ", compared at " + formatTime(statement, "made_at"));
         if (content.hasNonNull("ignored_warning")) {
             printLine("  forced    although " + text(content, "ignored_warning"));
         }
@@ -66,10 +69,19 @@ public record StatementText(PrintWriter out, JsonNode statement) {
         statement.path("counts").forEach(this::printDifferences);
         long open = statement.path("open").asLong();
         printLine("");
-        printLine(
-                open == 0
-                        ? "No open differences."
-                        : open + (open == 1 ? " difference is open." : " differences are open."));
+        long awaited = statement
+                .path("counts")
+                .valueStream()
+                .filter(kind -> text(kind, "name").equals(DifferenceKind.NOT_YET.word()))
+                .mapToLong(kind -> kind.path("count").asLong())
+                .sum();
+        if (open > 0) {
+            printLine(open + (open == 1 ? " difference is open." : " differences are open."));
+        } else if (awaited > 0) {
+            printLine(awaited + (awaited == 1 ? " refund is" : " refunds are") + " not yet in any settlement file.");
+        } else {
+            printLine("No open differences.");
+        }
     }
 
     private void printTotals() {

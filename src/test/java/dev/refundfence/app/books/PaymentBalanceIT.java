@@ -192,7 +192,7 @@ class PaymentBalanceIT {
         captureAtStripe(payment);
         payment.awaitRest();
 
-        assertThat(refunds("settlement", "stripe", report)).endsWith("No open differences.\nexit 0");
+        assertThat(refunds("settlement", "stripe", report)).endsWith("exit 0");
         ends(payment, "refund " + meanwhile.brief(), "Stripe moved [], refunded 0, outside 4700, refundable 0");
     }
 

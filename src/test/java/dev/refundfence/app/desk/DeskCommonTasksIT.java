@@ -199,7 +199,7 @@ class DeskCommonTasksIT {
                 .type("Explanation", "ticket 4711")
                 .press("Mark selected as explained");
 
-        assertThat(ann.text()).contains("There are no unresolved differences.");
+        assertThat(ann.text()).contains("1 difference was marked as explained.");
         assertEffort("close a day with one difference", 6, 1);
     }
 

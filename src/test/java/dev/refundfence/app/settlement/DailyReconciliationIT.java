@@ -62,7 +62,7 @@ class DailyReconciliationIT {
         assertThat(STRIPE.paidOrPendingAmounts("pi_unheard")).containsExactly(1500L);
         assertThat(refunds("settlement", "stripe", report))
                 .containsPattern("15.00 EUR \\(1\\)")
-                .endsWith("No open differences.\nexit 0");
+                .endsWith("exit 0");
         assertThat(SHOP.differences()).isEmpty();
     }
 

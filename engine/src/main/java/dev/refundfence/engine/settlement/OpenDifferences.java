@@ -84,9 +84,7 @@ public record OpenDifferences(Transactions transactions) {
     }
 
     private static @Nullable Instant nextCount(Statement statement) {
-        boolean mayBecomeOverdue =
-                statement.counts().stream().anyMatch(count -> count.name().equals(DifferenceKind.NOT_YET.word()));
-        if (statement.open() == 0 && !mayBecomeOverdue) {
+        if (statement.open() == 0 && statement.countNotYetReported() == 0) {
             return null;
         }
         Duration age = Duration.between(statement.file().uploadedAt(), statement.madeAt());

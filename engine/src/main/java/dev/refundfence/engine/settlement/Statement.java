@@ -10,6 +10,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param since the start of the period in which each refund that we booked (recorded as paid) is expected in a settlement file
  * @param until the end of that period
+ * @param periodFrom the start of the period that the file itself covers. If the file has no dates, this is when we recorded the earliest of
+ *     its lines; null if we recorded none
+ * @param periodUntil the end of that period; null if {@code periodFrom} is
  * @param open how many differences still need an operator or an answer from the provider; at zero the file is reconciled
  * @param totals by currency, in alphabetical order
  * @param counts of each kind of difference that occurs, the most urgent first
@@ -24,6 +27,8 @@ public record Statement(
         Instant madeAt,
         Instant since,
         Instant until,
+        @Nullable Instant periodFrom,
+        @Nullable Instant periodUntil,
         long open,
         List<Total> totals,
         List<Count> counts,
@@ -31,6 +36,14 @@ public record Statement(
         long refundsBeforeSince,
         long bookedAfterLastRow,
         long amountsNotCompared) {
+
+    /** How many of our refunds are in no file, but are not open yet, because the provider still has time to report them. */
+    public long countNotYetReported() {
+        return counts.stream()
+                .filter(count -> count.name().equals(DifferenceKind.NOT_YET.word()))
+                .mapToLong(Count::count)
+                .sum();
+    }
 
     /** A number of refunds, and their amount in minor units. */
     public record Sum(long count, long minor) {

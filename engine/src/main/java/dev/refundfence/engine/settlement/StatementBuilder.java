@@ -43,7 +43,8 @@ final class StatementBuilder {
     private long refundsBeforeSince;
     private long amountsNotCompared;
     private long bookedAfterLastRow;
-    private @Nullable Instant earliestPaidAt;
+    private @Nullable Instant earliestMovement;
+    private @Nullable Instant latestMovement;
 
     void addToColumn(Column column, Money amount) {
         sumsByCurrency
@@ -65,6 +66,7 @@ final class StatementBuilder {
                     .findFirst()
                     .ifPresent(moved -> {
                         unmatched.remove(moved);
+                        extendPeriod(moved.occurredAt());
                         addToColumn(isReturn ? Column.CAME_BACK_IN_BOOKS : Column.REFUNDED_IN_BOOKS, moved.amount());
                     });
         }
@@ -75,9 +77,11 @@ final class StatementBuilder {
         if (!refund.linesInFile().getFirst().isComparableTo(first.amount())) {
             amountsNotCompared++;
         }
-        if (earliestPaidAt == null || first.occurredAt().isBefore(earliestPaidAt)) {
-            earliestPaidAt = first.occurredAt();
-        }
+    }
+
+    private void extendPeriod(Instant time) {
+        earliestMovement = earliestMovement == null || time.isBefore(earliestMovement) ? time : earliestMovement;
+        latestMovement = latestMovement == null || time.isAfter(latestMovement) ? time : latestMovement;
     }
 
     void addDifference(Difference difference) {
@@ -99,10 +103,10 @@ final class StatementBuilder {
         refundsBeforeSince++;
     }
 
-    /** The earliest time at which one of the file's refunds was paid; null if we know of none. */
+    /** When we recorded the earliest of the file's lines; null if we recorded none. */
     @Nullable
-    Instant earliestPaidAt() {
-        return earliestPaidAt;
+    Instant earliestMovement() {
+        return earliestMovement;
     }
 
     Statement build(SettlementFile file, Instant now, Instant since, Instant until) {
@@ -123,11 +127,14 @@ final class StatementBuilder {
             differences.addAll(kind.closed);
         });
         long open = counts.stream().mapToLong(Count::open).sum();
+        boolean hasDates = file.content().periodFrom() != null;
         return new Statement(
                 file,
                 now,
                 since,
                 until,
+                hasDates ? file.content().periodFrom() : earliestMovement,
+                hasDates ? file.content().periodUntil() : latestMovement,
                 open,
                 totals,
                 counts,

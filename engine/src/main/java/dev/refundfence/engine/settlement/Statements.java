@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jooq.impl.DSL;
@@ -40,6 +41,12 @@ public final class Statements {
     // How far before a file's period we look for refunds that no file has. Providers may settle only monthly.
     private static final Duration ABSENT_REFUNDS_LOOK_BACK = Duration.ofDays(35);
 
+    // The same for an account's first file, unless its rows span a longer time.
+    private static final Duration FIRST_FILE_LOOK_BACK = Duration.ofDays(7);
+    // More absent refunds than this before an account's first file are taken for its history, whose files nobody means
+    // to upload.
+    private static final int MAX_MISSING_BEFORE_FIRST_FILE = 20;
+
     private static final int DIGEST_LENGTH = 32;
 
     private final Transactions transactions;
@@ -52,8 +59,7 @@ public final class Statements {
      * Compares the file with our records as they are now.
      *
      * @param delay how long after we recorded it as paid a refund may be absent from all files before it is "missing"
-     * @param since leaves out what is older, in the file and in our records; null for the file's own period, plus up to 35 days before it,
-     *     but not back beyond the provider account's first file
+     * @param since leaves out what is older, in the file and in our records; null for the file's own period, plus up to 35 days before it
      */
     public Statement build(SettlementFile file, Duration delay, @Nullable Instant since) {
         Instant now = transactions.read(DatabaseClock::read);
@@ -78,8 +84,9 @@ public final class Statements {
                     .forEach(found::add);
             withExplanations(file.content(), found).forEach(builder::addDifference);
         });
-        Instant periodStart = since == null ? periodFrom(file, builder.earliestPaidAt()) : since;
-        Instant from = since == null ? startOfSearchForAbsentRefunds(file, periodStart) : since;
+        Instant periodStart = since == null ? periodFrom(file, builder.earliestMovement()) : since;
+        Instant until = periodUntil(file, now);
+        Instant from = since == null ? startOfSearchForAbsentRefunds(file, periodStart, until, builder) : since;
         Consumer<List<Absent>> add = found -> {
             found.forEach(refund -> addToTotals(builder, refund, periodStart));
             withExplanations(
@@ -90,7 +97,6 @@ public final class Statements {
                     .forEach(builder::addDifference);
         };
         AbsentRefunds absent = absentRefunds(file);
-        Instant until = periodUntil(file, now);
         absent.forEachChunk(from, until, add);
 
         if (file.content().periodUntil() != null) {
@@ -208,16 +214,44 @@ public final class Statements {
                 file.content().periodFrom(), Objects.requireNonNullElse(firstBooking, file.uploadedAt()));
     }
 
-    /** From when to look for our refunds that no file lists. Never before the account's first file, as no file covers that time. */
-    private Instant startOfSearchForAbsentRefunds(SettlementFile file, Instant periodStart) {
+    /** From when to look for our refunds that no file lists. Adds those that it passes over to the builder's sum that is carried over. */
+    private Instant startOfSearchForAbsentRefunds(
+            SettlementFile file, Instant periodStart, Instant periodEnd, StatementBuilder builder) {
         Instant firstFile = transactions.read(
                 tx -> tx.select(DSL.min(DSL.coalesce(SETTLEMENT_FILES.PERIOD_FROM, SETTLEMENT_FILES.UPLOADED_AT)))
                         .from(SETTLEMENT_FILES)
                         .where(SettlementFiles.isStoredFileOf(file.content()))
                         .fetchSingle()
                         .value1());
-        return Collections.max(
-                List.of(periodStart.minus(ABSENT_REFUNDS_LOOK_BACK), Collections.min(List.of(periodStart, firstFile))));
+        Instant earliest = periodStart.minus(ABSENT_REFUNDS_LOOK_BACK);
+        if (firstFile.isBefore(periodStart) || statesWholeDays(file.content())) {
+            return Collections.max(List.of(earliest, Collections.min(List.of(periodStart, firstFile))));
+        }
+        // If the first file lacks its earliest refund, its period seems to start later, and no other file would reveal
+        // that.
+        Duration lookBack = Collections.max(List.of(FIRST_FILE_LOOK_BACK, Duration.between(periodStart, periodEnd)));
+        Instant from = Collections.max(List.of(earliest, periodStart.minus(lookBack)));
+        var absent = new AtomicLong();
+        Instant justBefore = periodStart.minus(1, ChronoUnit.MICROS);
+        absentRefunds(file).forEachChunk(from, justBefore, found -> absent.addAndGet(found.size()));
+        if (absent.get() <= MAX_MISSING_BEFORE_FIRST_FILE) {
+            return from;
+        }
+        absentRefunds(file)
+                .forEachChunk(
+                        from, justBefore, found -> found.forEach(refund -> addToTotals(builder, refund, periodStart)));
+        return periodStart;
+    }
+
+    /** Such a period, as PayPal's from 00:00:00 to 23:59:59, does not depend on which rows the file has. */
+    private static boolean statesWholeDays(Content file) {
+        Instant from = file.periodFrom();
+        Instant until = file.periodUntil();
+        return from != null
+                && until != null
+                && Duration.between(from, until).plusSeconds(1).toSeconds()
+                                % Duration.ofDays(1).toSeconds()
+                        == 0;
     }
 
     private static Stream<Difference> toDifference(ComparedRefund refund) {

@@ -49,6 +49,7 @@ class DeskReconciliationIT {
                 + line(refund("closing1"), "-15.00")
                 + line(refund("closing2"), "-51.00")
                 + line("re_9Zk4", "-20.00");
+        refund("closing3");
         try (var ann = DeskBrowser.at(STACK.applicationUrl())) {
             ann.logIn(STACK.operators().first());
 
@@ -78,9 +79,10 @@ class DeskReconciliationIT {
             assertThat(ann.text())
                     .contains(
                             "2 differences were marked as explained.",
-                            "There are no unresolved differences.",
+                            "not yet in any settlement file. The provider",
                             "Explained by operator ticket 4711");
-            assertThat(ann.download("Download the statement")).contains("No open differences.");
+            assertThat(ann.download("Download the statement"))
+                    .anyMatch(line -> line.endsWith("not yet in any settlement file."));
             ann.open("/desk");
             assertThat(entry.count()).isZero();
             assertThat(ann.follow("Reconciliation").assertAccessible().text()).contains("payout.csv Stripe");
