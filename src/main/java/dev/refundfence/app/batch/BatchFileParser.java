@@ -237,7 +237,6 @@ final class BatchFileParser implements Iterator<BatchLine> {
             Fields fields = readFields(row);
             nextRow = csv.next();
             if (nextRow == null) {
-
                 providerPaymentIds.requireIntactColumn();
             }
             if (export == null || export.isLine(row)) {

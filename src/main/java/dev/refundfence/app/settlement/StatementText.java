@@ -72,7 +72,8 @@ public record StatementText(PrintWriter out, JsonNode statement) {
         long awaited = statement
                 .path("counts")
                 .valueStream()
-                .filter(kind -> text(kind, "name").equals(DifferenceKind.NOT_YET.word()))
+                .filter(kind -> List.of(DifferenceKind.NOT_YET.word(), DifferenceKind.BEFORE_PERIOD.word())
+                        .contains(text(kind, "name")))
                 .mapToLong(kind -> kind.path("count").asLong())
                 .sum();
         if (open > 0) {

@@ -2,6 +2,7 @@ package dev.refundfence.app.text;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.csv.Numbers;
+import java.text.Normalizer;
 import java.util.Currency;
 import java.util.List;
 import java.util.Locale;
@@ -15,16 +16,18 @@ import org.jspecify.annotations.Nullable;
 public final class AmountParser {
 
     private static final Pattern TWD_AMOUNT = Pattern.compile("(\\d+|[1-9]\\d{0,2}(,\\d{3}){1,3})(\\.\\d+)?");
-    private static final Pattern OUTER_SPACE = Pattern.compile("^\\h|\\h$");
 
     private AmountParser() {}
 
     /** Null unless the text is clearly one amount above zero, in major units of a known currency. */
     public static @Nullable Money parse(String text, String currency) {
-        if (!Money.isCurrency(currency)) {
+        // Normalizing would turn superscripts and the like into digits: 5² would become 52.
+        if (!Money.isCurrency(currency)
+                || text.chars().anyMatch(letter -> Character.getType(letter) == Character.OTHER_NUMBER)) {
             return null;
         }
-        String number = withoutUnit(text, currency);
+        // A Chinese or Japanese keyboard types full-width digits.
+        String number = withoutUnit(Normalizer.normalize(text, Normalizer.Form.NFKC), currency);
         if (currency.equals("TWD")) {
             number = TWD_AMOUNT.matcher(number).matches() ? number.replace(",", "") : "";
         }
@@ -47,7 +50,7 @@ public final class AmountParser {
                 String number = text.startsWith(unit)
                         ? text.substring(unit.length())
                         : text.substring(0, text.length() - unit.length());
-                return OUTER_SPACE.matcher(number).replaceAll("");
+                return number.strip();
             }
         }
         return text;

@@ -193,6 +193,9 @@ class PaymentBalanceIT {
         payment.awaitRest();
 
         assertThat(refunds("settlement", "stripe", report)).endsWith("exit 0");
+        // The date leaves out other tests' refunds, which are in no file.
+        assertThat(refunds("settlement", "stripe", report, "--since", "2999-01-01"))
+                .endsWith("No open differences.\nexit 0");
         ends(payment, "refund " + meanwhile.brief(), "Stripe moved [], refunded 0, outside 4700, refundable 0");
     }
 

@@ -201,6 +201,9 @@ class DeskCommonTasksIT {
 
         assertThat(ann.text()).contains("1 difference was marked as explained.");
         assertEffort("close a day with one difference", 6, 1);
+        // The date leaves out other tests' refunds, which are in no file.
+        ann.page.navigate(statement + "&since=2999-01-01");
+        assertThat(ann.text()).contains("There are no unresolved differences.");
     }
 
     private static DeskBrowser search(String text) {

@@ -53,7 +53,7 @@ class FormatsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"1500", "1,500", "1,500.00", "NT$1,500"})
+    @ValueSource(strings = {"1500", "1,500", "1,500.00", "NT$1,500", "１，５００"})
     void taiwan_dollar_amount_can_be_typed_with_commas_or_symbol(String amount) {
         assertThat(paid(amount, "TWD").movedMinor()).isEqualTo(150_000);
     }

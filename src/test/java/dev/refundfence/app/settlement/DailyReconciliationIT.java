@@ -63,6 +63,9 @@ class DailyReconciliationIT {
         assertThat(refunds("settlement", "stripe", report))
                 .containsPattern("15.00 EUR \\(1\\)")
                 .endsWith("exit 0");
+        // The date leaves out other tests' refunds, which are in no file.
+        assertThat(refunds("settlement", "stripe", report, "--since", "2999-01-01"))
+                .endsWith("No open differences.\nexit 0");
         assertThat(SHOP.differences()).isEmpty();
     }
 

@@ -254,9 +254,11 @@ class SettlementFileCheckTest {
     }
 
     @Test
-    void warns_if_the_last_value_may_be_cut_off() throws IOException {
+    void warns_if_the_last_amount_may_be_cut_off() throws IOException {
+        String endsWithKey = "provider_refund_id,amount_minor,currency,status,provider_key\nre_1,25,EUR,succeeded,k";
         String cut = "provider_refund_id,currency,status,amount_minor\nre_1,EUR,succeeded,25";
 
+        assertThat(check(SampleFormat.PLAIN, endsWithKey).warning()).isNull();
         assertThat(check(SampleFormat.PLAIN, cut).warning()).contains("amount_minor on line 2 may be cut off");
         assertThat(check(SampleFormat.PLAIN, FILES.get(SampleFormat.PLAIN).strip())
                         .warning())

@@ -35,7 +35,11 @@ public enum DifferenceKind implements LowerCaseEnum {
     NOT_YET(
             "Not yet in a settlement file",
             "This refund is too recent to be in the provider's report, and should appear in a later settlement file."
-                    + " No action is needed.");
+                    + " No action is needed."),
+    BEFORE_PERIOD(
+            "Older than the file",
+            "No settlement file lists this refund, which is older than this file's first row. Upload the earlier files."
+                    + " If this file should include it, compare from the day on which the file should start.");
 
     private final String title;
     private final String advice;

@@ -84,7 +84,7 @@ public record OpenDifferences(Transactions transactions) {
     }
 
     private static @Nullable Instant nextCount(Statement statement) {
-        if (statement.open() == 0 && statement.countNotYetReported() == 0) {
+        if (statement.open() == 0 && statement.countOf(DifferenceKind.NOT_YET) == 0) {
             return null;
         }
         Duration age = Duration.between(statement.file().uploadedAt(), statement.madeAt());

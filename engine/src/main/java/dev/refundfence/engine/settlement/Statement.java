@@ -37,10 +37,14 @@ public record Statement(
         long bookedAfterLastRow,
         long amountsNotCompared) {
 
-    /** How many of our refunds are in no file, but are not open yet, because the provider still has time to report them. */
-    public long countNotYetReported() {
+    /** How many of our refunds no file lists, although that is no open difference, because they are too recent or too old. */
+    public long countInNoFile() {
+        return countOf(DifferenceKind.NOT_YET) + countOf(DifferenceKind.BEFORE_PERIOD);
+    }
+
+    long countOf(DifferenceKind kind) {
         return counts.stream()
-                .filter(count -> count.name().equals(DifferenceKind.NOT_YET.word()))
+                .filter(count -> count.name().equals(kind.word()))
                 .mapToLong(Count::count)
                 .sum();
     }

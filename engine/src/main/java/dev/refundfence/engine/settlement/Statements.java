@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jooq.impl.DSL;
@@ -40,12 +40,6 @@ public final class Statements {
 
     // How far before a file's period we look for refunds that no file has. Providers may settle only monthly.
     private static final Duration ABSENT_REFUNDS_LOOK_BACK = Duration.ofDays(35);
-
-    // The same for an account's first file, unless its rows span a longer time.
-    private static final Duration FIRST_FILE_LOOK_BACK = Duration.ofDays(7);
-    // More absent refunds than this before an account's first file are taken for its history, whose files nobody means
-    // to upload.
-    private static final int MAX_MISSING_BEFORE_FIRST_FILE = 20;
 
     private static final int DIGEST_LENGTH = 32;
 
@@ -86,18 +80,20 @@ public final class Statements {
         });
         Instant periodStart = since == null ? periodFrom(file, builder.earliestMovement()) : since;
         Instant until = periodUntil(file, now);
-        Instant from = since == null ? startOfSearchForAbsentRefunds(file, periodStart, until, builder) : since;
+        Search search = since == null ? searchForAbsentRefunds(file, periodStart) : new Search(since, since);
         Consumer<List<Absent>> add = found -> {
             found.forEach(refund -> addToTotals(builder, refund, periodStart));
             withExplanations(
                             file.content(),
                             found.stream()
-                                    .map(refund -> toDifference(refund, now.minus(delay)))
+                                    .map(refund -> refund.occurredAt().isBefore(search.expectedFrom())
+                                            ? toDifference(refund, DifferenceKind.BEFORE_PERIOD)
+                                            : toDifference(refund, now.minus(delay)))
                                     .toList())
                     .forEach(builder::addDifference);
         };
         AbsentRefunds absent = absentRefunds(file);
-        absent.forEachChunk(from, until, add);
+        absent.forEachChunk(search.from(), until, add);
 
         if (file.content().periodUntil() != null) {
             absent.forEachChunk(
@@ -106,7 +102,7 @@ public final class Statements {
                     later -> builder.countPaidAfterFilePeriod(
                             later.stream().filter(refund -> !refund.isReturn()).count()));
         }
-        return builder.build(file, now, from, until);
+        return builder.build(file, now, search.expectedFrom(), until);
     }
 
     private static boolean allLinesAreBefore(List<SettlementLine> lines, @Nullable Instant since) {
@@ -214,9 +210,10 @@ public final class Statements {
                 file.content().periodFrom(), Objects.requireNonNullElse(firstBooking, file.uploadedAt()));
     }
 
-    /** From when to look for our refunds that no file lists. Adds those that it passes over to the builder's sum that is carried over. */
-    private Instant startOfSearchForAbsentRefunds(
-            SettlementFile file, Instant periodStart, Instant periodEnd, StatementBuilder builder) {
+    /** We list the refunds that no file has since {@code from}, but they can be missing only since {@code expectedFrom}. */
+    private record Search(Instant from, Instant expectedFrom) {}
+
+    private Search searchForAbsentRefunds(SettlementFile file, Instant periodStart) {
         Instant firstFile = transactions.read(
                 tx -> tx.select(DSL.min(DSL.coalesce(SETTLEMENT_FILES.PERIOD_FROM, SETTLEMENT_FILES.UPLOADED_AT)))
                         .from(SETTLEMENT_FILES)
@@ -224,34 +221,21 @@ public final class Statements {
                         .fetchSingle()
                         .value1());
         Instant earliest = periodStart.minus(ABSENT_REFUNDS_LOOK_BACK);
-        if (firstFile.isBefore(periodStart) || statesWholeDays(file.content())) {
-            return Collections.max(List.of(earliest, Collections.min(List.of(periodStart, firstFile))));
+        if (firstFile.isBefore(periodStart)) {
+            Instant from = Collections.max(List.of(earliest, firstFile));
+            return new Search(from, from);
         }
-        // If the first file lacks its earliest refund, its period seems to start later, and no other file would reveal
-        // that.
-        Duration lookBack = Collections.max(List.of(FIRST_FILE_LOOK_BACK, Duration.between(periodStart, periodEnd)));
-        Instant from = Collections.max(List.of(earliest, periodStart.minus(lookBack)));
-        var absent = new AtomicLong();
-        Instant justBefore = periodStart.minus(1, ChronoUnit.MICROS);
-        absentRefunds(file).forEachChunk(from, justBefore, found -> absent.addAndGet(found.size()));
-        if (absent.get() <= MAX_MISSING_BEFORE_FIRST_FILE) {
-            return from;
-        }
+        // A first file that lacks its earliest refund seems to start later, so it must cover its whole first day. But
+        // if
+        // the shop has older refunds, the file starts in the middle of its history, at an hour that we cannot know.
+        Instant firstDay = periodStart.truncatedTo(ChronoUnit.DAYS);
+        var hasOlder = new AtomicBoolean();
         absentRefunds(file)
                 .forEachChunk(
-                        from, justBefore, found -> found.forEach(refund -> addToTotals(builder, refund, periodStart)));
-        return periodStart;
-    }
-
-    /** Such a period, as PayPal's from 00:00:00 to 23:59:59, does not depend on which rows the file has. */
-    private static boolean statesWholeDays(Content file) {
-        Instant from = file.periodFrom();
-        Instant until = file.periodUntil();
-        return from != null
-                && until != null
-                && Duration.between(from, until).plusSeconds(1).toSeconds()
-                                % Duration.ofDays(1).toSeconds()
-                        == 0;
+                        earliest,
+                        firstDay.minus(1, ChronoUnit.MICROS),
+                        found -> hasOlder.compareAndSet(false, !found.isEmpty()));
+        return hasOlder.get() ? new Search(earliest, periodStart) : new Search(firstDay, firstDay);
     }
 
     private static Stream<Difference> toDifference(ComparedRefund refund) {
@@ -297,11 +281,14 @@ public final class Statements {
     }
 
     private static Difference toDifference(Absent refund, Instant dueBefore) {
-        boolean isDue = !refund.occurredAt().isAfter(dueBefore);
-        DifferenceKind kind = isDue ? DifferenceKind.MISSING : DifferenceKind.NOT_YET;
+        return toDifference(
+                refund, refund.occurredAt().isAfter(dueBefore) ? DifferenceKind.NOT_YET : DifferenceKind.MISSING);
+    }
+
+    private static Difference toDifference(Absent refund, DifferenceKind kind) {
         return new Difference(
                 kind.word(),
-                isDue,
+                kind == DifferenceKind.MISSING,
                 refund.providerRefundId(),
                 digest(kind, refund.isReturn() + " " + refund.inBooks().amount()),
                 refund.isReturn(),

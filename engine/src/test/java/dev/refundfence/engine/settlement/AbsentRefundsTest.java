@@ -14,7 +14,6 @@ import dev.refundfence.refund.Fence;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -46,27 +45,17 @@ class AbsentRefundsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        // The file's period from now, the refunds paid now, and how many of them are missing and carried over.
-        "PT1H, PT5H, 1, 1, 1",
-        "P10D, P30D, 1, 1, 1",
-        "P10D, P11D, 1, 0, 0",
-        "PT1H, PT24H59M59S, 1, 0, 0",
-        "PT1H, PT5H, 21, 0, 21"
-    })
-    void first_file_is_also_compared_with_the_time_before_its_first_row(
-            Duration from, Duration until, int paid, int missing, int carriedOver) {
-        IntStream.range(0, paid).forEach(_ -> pay());
-        Instant now = store.transactions.read(DatabaseClock::read);
+    @CsvSource({"PT0S, missing, 1", "P1D, before_period, 0", "P30D, before_period, 0"})
+    void first_file_lists_a_refund_from_before_its_first_row(Duration later, String kind, int open) {
+        pay();
+        Instant firstRow = store.transactions.read(DatabaseClock::read).plus(later);
 
-        Statement statement = statementOf(now.plus(from), now.plus(until), List.of());
+        Statement statement = statementOf(firstRow, firstRow.plusSeconds(60), List.of());
 
-        assertThat(statement.open()).isEqualTo(missing);
-        assertThat(statement.totals().stream()
-                        .mapToLong(total -> total.carriedOver().count())
-                        .sum())
-                .isEqualTo(carriedOver);
-        assertThat(statement.periodFrom()).isEqualTo(now.plus(from));
+        assertThat(statement.differences()).extracting("name").containsExactly(kind);
+        assertThat(statement.open()).isEqualTo(open);
+        assertThat(statement.countInNoFile()).isEqualTo(1 - open);
+        assertThat(statement.periodFrom()).isEqualTo(firstRow);
     }
 
     @Test

@@ -79,8 +79,9 @@ class DeskReconciliationIT {
             assertThat(ann.text())
                     .contains(
                             "2 differences were marked as explained.",
-                            "not yet in any settlement file. The provider",
-                            "Explained by operator ticket 4711");
+                            "not yet in any settlement file.",
+                            "Explained by operator ticket 4711")
+                    .doesNotContain("There are no unresolved differences.");
             assertThat(ann.download("Download the statement"))
                     .anyMatch(line -> line.endsWith("not yet in any settlement file."));
             ann.open("/desk");

@@ -13,7 +13,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 public abstract class Report {
 
     private static final Pattern REFUND_OR_DISPUTE = Pattern.compile("(?i)refund|dispute|chargeback");
+    private static final List<String> AMOUNT_COLUMNS = List.of("amount_minor", "gross", "customer_facing_amount");
     private static final int MAX_MESSAGE_LENGTH = 300;
     private static final int MAX_SKIPPED_TYPES = 20;
 
@@ -33,7 +33,6 @@ public abstract class Report {
     private final Map<String, Long> skippedByType = new TreeMap<>();
     private String accountInFile = "";
     private long rowCount;
-    private Predicate<String> isUsedColumn = _ -> true;
     private @Nullable String cutOffWarning;
     private @Nullable Instant earliestTime;
     private @Nullable Instant latestTime;
@@ -126,8 +125,8 @@ public abstract class Report {
         int last = row.size() - 1;
         if (row.mayBeCutOff(last) && last < csv.headerAsWritten().size()) {
             String column = csv.headerAsWritten().get(last).toLowerCase(Locale.ROOT);
-            // A status or a currency that is cut off is invalid, and so does not go unnoticed.
-            if (isUsedColumn.test(column) && !List.of("", "status", "currency").contains(column)) {
+            // Any other value that is cut off is invalid or matches none of our records, and so does not go unnoticed.
+            if (AMOUNT_COLUMNS.contains(column)) {
                 cutOffWarning = "the file ends without a line break, so " + column + " on line " + row.number()
                         + " may be cut off";
             }
@@ -169,9 +168,10 @@ public abstract class Report {
      */
     protected final void requireColumns(Columns used, String fix) {
         csv.allowUndecodable();
-        isUsedColumn = name -> used.required().contains(name) || used.optional().contains(name);
-        List<String> errors =
-                used.validate(csv.header().stream().filter(isUsedColumn).toList());
+        List<String> errors = used.validate(csv.header().stream()
+                .filter(name ->
+                        used.required().contains(name) || used.optional().contains(name))
+                .toList());
         if (!errors.isEmpty()) {
             throw new IllegalArgumentException(String.join("; ", errors) + ". " + fix);
         }
