@@ -55,6 +55,7 @@ import dev.refundfence.engine.report.AuditLog;
 import dev.refundfence.engine.report.BacklogCounts;
 import dev.refundfence.engine.report.ChatNotificationState;
 import dev.refundfence.engine.report.DailyRefundTotals;
+import dev.refundfence.engine.report.HandledItems;
 import dev.refundfence.engine.report.Movements;
 import dev.refundfence.engine.report.OutcomeFeed;
 import dev.refundfence.engine.report.PaymentQueries;
@@ -320,6 +321,11 @@ public final class Engine {
         @Override
         public void lowerSeenAmount(Tx tx, long refundId, long minor) {
             SeenAmounts.lowerTo(tx, refundId, minor);
+        }
+
+        @Override
+        public void reopenHandledItems(Tx.PaymentLock payment) {
+            HandledItems.reopen((LockedPayment) payment);
         }
     }
 

@@ -145,7 +145,7 @@ class DeskScaleIT {
                         "q=c1021@example.com",
                         "q=nothing",
                         "state=failed",
-                        "state=on_its_way",
+                        "state=ready",
                         "state=cancelled",
                         "caller=kiosk",
                         "currency=CHF",

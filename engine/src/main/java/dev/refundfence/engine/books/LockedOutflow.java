@@ -532,6 +532,9 @@ public final class LockedOutflow {
         if (isNewlyReversed()) {
             payment.note(PaymentChange.PAID_OUT);
         }
+        if (hasStoppedCounting()) {
+            tx.paymentEffects().reopenHandledItems(payment);
+        }
         if (row.getSource() == ReportSource.UNCOLLECTED) {
             payment.note(PaymentChange.CAPTURE);
         }
@@ -541,6 +544,19 @@ public final class LockedOutflow {
         } else {
             payment.markForRecount();
         }
+    }
+
+    /**
+     * Whether money that operators may have relied on has just failed, come back or been dismissed. A refund's own money does not count,
+     * because that refund enters the inbox itself. Nor does a placeholder that the provider has replaced with the real refund.
+     */
+    private boolean hasStoppedCounting() {
+        Outflow is = outflow();
+        boolean isDismissed = Outflows.toOutflow(rowAsLocked).lowersBalance()
+                && !is.lowersBalance()
+                && is.status().overruled();
+        return is.paysRefundId() == null
+                && (isDismissed || (isNewlyReversed() && is.kind() != OutflowKind.UNEXPLAINED));
     }
 
     private void keepEarliestCreationTime(@Nullable Instant time) {

@@ -40,6 +40,9 @@ public final class Tx extends DefaultDSLContext {
 
         /** Lowers the external money that a refund has seen, because some of that money has come back. */
         void lowerSeenAmount(Tx tx, long refundId, long minor);
+
+        /** Puts the unpaid refunds that operators have closed back in the inbox ({@code HandledItems}). */
+        void reopenHandledItems(PaymentLock payment);
     }
 
     private final Transactions owner;

@@ -2,8 +2,14 @@ package dev.refundfence.engine.refund;
 
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
+import dev.refundfence.engine.books.LockedPayment;
+import dev.refundfence.engine.books.rules.Outflow;
+import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.db.Tx;
+import dev.refundfence.engine.types.WaitsFor;
 import dev.refundfence.refund.RefundState;
+import java.util.List;
+import org.jooq.Condition;
 import org.jooq.impl.DSL;
 
 /**
@@ -20,6 +26,32 @@ public final class SeenAmounts {
                 .set(REFUND_JOBS.SEEN_MINOR, minor)
                 .where(REFUND_JOBS.ID.eq(refundId), REFUND_JOBS.SEEN_MINOR.gt(minor))
                 .execute();
+    }
+
+    /**
+     * Lets the payment's paid refunds see a manual payout that an item in the inbox explains, so that they are not reported as paid twice.
+     * For example, 30.00 is returned, and an operator refunds 10.00 to the card and pays 20.00 by bank transfer. With any further money,
+     * nothing changes.
+     */
+    public static void addIfOwed(LockedPayment payment, Outflow payout) {
+        Tx tx = payment.tx;
+        PaymentBooks books = payment.allBooks();
+        Condition ofPayment = REFUND_JOBS
+                .CALLER
+                .eq(payment.row().getCaller())
+                .and(REFUND_JOBS.PAYMENT_ID.eq(payment.row().getPaymentId()));
+        List<Long> items = tx.select(REFUND_JOBS.ID)
+                .from(REFUND_JOBS.forceIndex("ix_refund_jobs_payment"))
+                .where(ofPayment, REFUND_JOBS.WAITS_FOR.in(WaitsFor.followUps()), REFUND_JOBS.REJECTED.isFalse())
+                .and(REFUND_JOBS.STATE.ne(RefundState.PAID_ANOTHER_WAY))
+                .fetch(REFUND_JOBS.ID);
+        if (items.stream().map(books::refund).anyMatch(item -> books.explainsAllLaterMoney(item, payout))) {
+            Jobs.update(tx)
+                    .set(REFUND_JOBS.SEEN_MINOR, REFUND_JOBS.SEEN_MINOR.plus(books.countedMinor(payout)))
+                    .where(ofPayment, REFUND_JOBS.STATE.eq(RefundState.SUCCEEDED))
+                    .execute();
+            payment.markForRecount();
+        }
     }
 
     /** For the conversion of a release that did not store this amount. */

@@ -64,6 +64,14 @@ public record UnclaimedRefund(LockedRefund refund, String actor, String reason) 
                 == 1;
     }
 
+    /** Undoes {@link #markHandled}. The refund keeps the time since which it has been unpaid. */
+    public static void reopen(Tx tx, long id) {
+        Jobs.update(tx)
+                .set(REFUND_JOBS.WAITS_FOR, WaitsFor.Simple.REOPENED)
+                .where(REFUND_JOBS.ID.eq(id), REFUND_JOBS.CLOSED_AT.isNotNull(), REFUND_JOBS.WAITS_FOR.isNull())
+                .execute();
+    }
+
     /** Ends a review whose cause is gone. The next call is due immediately, and must pass every check again. */
     void resume(NextAction next) {
         makeDue(next, TransitionCause.REOPENED, reason);

@@ -151,11 +151,12 @@ public record Movements(Transactions transactions, List<String> metadataFields) 
     }
 
     /** What the payment's movements in its own currency add up to, in minor units. A kind that has none is left out. */
-    public Map<MovementKind, Long> netByKind(Payment payment) {
+    public Map<MovementKind, Long> netByKind(Scope scope, Payment payment) {
         return transactions.read(tx -> tx.select(MONEY_MOVEMENTS.KIND, DSL.sum(MONEY_MOVEMENTS.AMOUNT_MINOR))
                 .from(BY_PAYMENT)
                 .where(
                         isOfPayment(payment.caller().value(), payment.paymentId()),
+                        scope.includes(MONEY_MOVEMENTS.CALLER),
                         MONEY_MOVEMENTS.CURRENCY.eq(payment.captured().currency()))
                 .groupBy(MONEY_MOVEMENTS.KIND)
                 .fetchMap(row -> row.value1(), row -> row.value2().longValueExact()));

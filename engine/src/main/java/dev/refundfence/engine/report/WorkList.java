@@ -45,6 +45,7 @@ public record WorkList(Transactions transactions) {
     private static final Set<WaitsFor> LISTED_WAIT_REASONS = Set.of(
             WaitsFor.Simple.RETURNED,
             WaitsFor.Simple.UNPAID,
+            WaitsFor.Simple.REOPENED,
             new WaitsFor.Held(HoldReason.APPROVAL),
             new WaitsFor.Held(HoldReason.DISPUTED),
             WaitsFor.Simple.TOP_UP,

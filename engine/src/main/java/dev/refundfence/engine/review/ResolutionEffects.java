@@ -22,6 +22,7 @@ import dev.refundfence.engine.evidence.ReconcileTriggers;
 import dev.refundfence.engine.refund.LockedRefund;
 import dev.refundfence.engine.refund.Refund;
 import dev.refundfence.engine.refund.RefundHistory;
+import dev.refundfence.engine.refund.SeenAmounts;
 import dev.refundfence.engine.refund.UnclaimedRefund;
 import dev.refundfence.engine.review.rules.DecisionFacts;
 import dev.refundfence.engine.review.rules.LoadedDetails;
@@ -157,6 +158,13 @@ record ResolutionEffects(
                         ? before.afterOperatorsConfirmRefund(rules.contract(), outflow.now())
                         : before.afterOperatorDecision(state));
         OutflowRecorder.saveOutflow(tx(), locked, outflow, proposed.resolution().word());
+        Outflow saved = outflow.outflow();
+        if (saved.kind() == OutflowKind.TRANSFER
+                && saved.paysRefundId() == null
+                && saved.isConfirmed()
+                && before.state() != OutflowState.CONFIRMED) {
+            SeenAmounts.addIfOwed(payment(), saved);
+        }
     }
 
     private void applyToRefund(LockedRefund refund, String actor) {

@@ -244,7 +244,10 @@ public final class Reviews {
                         REFUND_JOBS.WAITS_FOR.eq(WaitsFor.Simple.TOP_UP),
                         DSL.inline(ReviewReason.INSUFFICIENT_BALANCE.word()))
                 .when(
-                        REFUND_JOBS.REJECTED.isTrue().and(REFUND_JOBS.FAILURE_CODE.eq(OpenReview.BALANCE_CHANGED)),
+                        DSL.and(
+                                REFUND_JOBS.WAITS_FOR.eq(WaitsFor.Simple.UNPAID),
+                                REFUND_JOBS.REJECTED.isTrue(),
+                                REFUND_JOBS.FAILURE_CODE.eq(OpenReview.BALANCE_CHANGED)),
                         DSL.inline(OpenReview.BALANCE_CHANGED))
                 .otherwise(REFUND_JOBS.WAITS_FOR.coerce(String.class));
         Field<Long> proposal = DSL.when(inReview, waitingProposalId())

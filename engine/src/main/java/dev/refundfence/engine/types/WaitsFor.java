@@ -14,7 +14,7 @@ public sealed interface WaitsFor {
 
     /** The values for finished refunds whose customer may still be owed money. An operator clears them by marking the refund as handled. */
     static List<WaitsFor> followUps() {
-        return List.of(Simple.RETURNED, Simple.UNPAID);
+        return List.of(Simple.RETURNED, Simple.UNPAID, Simple.REOPENED);
     }
 
     /** The values for refunds that are not in review, and that can continue only after the payment's seller has acted. */
@@ -38,7 +38,9 @@ public sealed interface WaitsFor {
         /** The refund was returned, and no operator has handled that yet. */
         RETURNED,
         /** The refund failed, an operator's refund was cancelled, or {@code already_paid} left a difference. No operator has handled that yet. */
-        UNPAID;
+        UNPAID,
+        /** An operator closed the unpaid refund, and other money on its payment, which may have been the reason, no longer counts. */
+        REOPENED;
 
         @Override
         public String word() {

@@ -45,6 +45,8 @@ class RowWritersTest {
                         "SeenAmounts.lowerTo",
                         "SeenAmounts.subtract",
                         "SeenAmounts.set",
+                        "SeenAmounts.addIfOwed",
+                        "UnclaimedRefund.reopen",
                         "UnclaimedRefund.markHandled",
                         // All of the updates above start here.
                         "Jobs.update");

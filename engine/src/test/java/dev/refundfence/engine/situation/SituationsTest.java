@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
+import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl;
@@ -17,6 +18,7 @@ import dev.refundfence.engine.report.WorkList;
 import dev.refundfence.engine.review.ProposalDetails;
 import dev.refundfence.engine.review.ReviewFixture;
 import dev.refundfence.engine.review.Reviews.OpenReview;
+import dev.refundfence.engine.review.rules.Proposal;
 import dev.refundfence.engine.situation.rules.Action;
 import dev.refundfence.engine.situation.rules.InboxCause;
 import dev.refundfence.engine.situation.rules.MoneyStatus;
@@ -124,6 +126,70 @@ class SituationsTest {
         assertThat(store.situation(job))
                 .extracting(Situation::status, Situation::next, Situation::actions)
                 .containsExactly(MoneyStatus.HANDLED, NextStep.NONE, Set.of());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void handled_refund_returns_to_the_inbox_when_a_payout_is_dismissed(boolean isConfirmed) {
+        long job = returned();
+        String payment = desk.paymentOf(job);
+        if (isConfirmed) {
+            desk.apply(payout(payment, 1_500));
+        } else {
+            store.resolutions.reject(Scope.ALL, desk.waiting(payout(payment, 1_500)), "no ticket", "bob");
+        }
+        store.engine.workList.markHandled(Scope.ALL, List.of(job), "ann", "paid by bank transfer");
+
+        dismissOtherMoney(job);
+
+        assertThat(inbox()).extracting(OpenReview::id, OpenReview::cause).containsExactly(tuple(job, "reopened"));
+        assertThat(store.situation(job))
+                .extracting(Situation::status, Situation::cause, Situation::next, Situation::owed)
+                .containsExactly(
+                        MoneyStatus.RETURNED,
+                        InboxCause.FollowUp.REOPENED,
+                        NextStep.REFUND_AFTER_RETURN,
+                        new Money(1_500, "EUR"));
+        assertThat(store.engine.workList.markHandled(Scope.ALL, List.of(job), "ann", "took a voucher"))
+                .isOne();
+        assertThat(inbox()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"cancelled, 1", "replaced in part, 1", "replaced, 0", "waived, 0"})
+    void closed_refund_returns_to_the_inbox_unless_it_never_depended_on_the_other_money(String how, int entries) {
+        long job = how.equals("cancelled") ? store.accepted() : returned();
+        RefundKey key = store.rows.key(job);
+        if (how.equals("waived")) {
+            store.engine.workList.markHandled(Scope.ALL, List.of(job), "ann", "took a voucher");
+            store.engine.cancellations.waiveIfUnpaid(key);
+        }
+        desk.outside(desk.paymentOf(job), 500, true);
+        if (how.equals("cancelled")) {
+            store.engine.refunds.cancel(key, new Canceller.Operator("ann", "paid in the dashboard", false));
+        } else if (how.startsWith("replaced")) {
+            store.engine.refunds.request(
+                    StoreFixture.request(desk.paymentOf(job), how.equals("replaced") ? 1_500 : 1_000),
+                    new RequestSource.Operator("ann", new UnpaidItem.OfKey(key.operationKey()), true));
+        }
+        assertThat(store.situation(job).needsFollowUp()).isFalse();
+
+        dismissOtherMoney(job);
+
+        assertThat(inbox()).filteredOn(OpenReview::cause, "reopened").hasSize(entries);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1000, returned", "1001, paid_twice returned"})
+    void payout_of_the_rest_is_not_a_second_refund(long payoutMinor, String causes) {
+        long job = returned();
+        paid(((IntakeResult.Accepted) store.refundIntake.accept(StoreFixture.request(desk.paymentOf(job), 500)))
+                .refund()
+                .jobId());
+
+        desk.apply(payout(desk.paymentOf(job), payoutMinor));
+
+        assertThat(inbox()).extracting(OpenReview::cause).containsExactlyInAnyOrder(causes.split(" "));
     }
 
     @Test
@@ -283,6 +349,16 @@ class SituationsTest {
         assertThat(store.situation(store.accepted()))
                 .extracting(Situation::status, Situation::next)
                 .containsExactly(MoneyStatus.RECOVERY_MODE, NextStep.RESUME_SENDS);
+    }
+
+    private Proposal payout(String payment, long minor) {
+        return desk.proposal(
+                payment, Resolution.RECORD_TRANSFER, new Proposal.Details(null, minor, null, null, null, null));
+    }
+
+    private void dismissOtherMoney(long job) {
+        long outflow = store.reviewState(job).external().outflows().getFirst().id();
+        desk.apply(desk.proposal(desk.paymentOf(job), Resolution.DISMISS_OUTFLOW, ProposalDetails.ofOutflow(outflow)));
     }
 
     private long returned() {

@@ -93,9 +93,8 @@ public final class Labels {
         if (refund.state() == RefundState.READY && refund.nextRunAt() == null) {
             return "held";
         }
-        return refund.state() == RefundState.READY || refund.state() == RefundState.RUNNING
-                ? "on_its_way"
-                : refund.state().word();
+        // Both open states have the same badge, and are counted together.
+        return (refund.state() == RefundState.RUNNING ? RefundState.READY : refund.state()).word();
     }
 
     /** The CSS class of a status's badge. */

@@ -5,6 +5,7 @@ import dev.refundfence.core.Money;
 import dev.refundfence.engine.books.Payments.StoredPayment;
 import dev.refundfence.engine.books.rules.Movement;
 import dev.refundfence.engine.books.rules.PaymentBooks.OutflowEntry;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.report.Movements;
 import dev.refundfence.engine.review.rules.ReviewState;
 import dev.refundfence.engine.types.MovementKind;
@@ -19,9 +20,9 @@ import org.springframework.stereotype.Component;
 @Component
 record PaymentBar(Movements movements) {
 
-    List<BarPart> parts(StoredPayment stored, ReviewState reviewState) {
+    List<BarPart> parts(Scope scope, StoredPayment stored, ReviewState reviewState) {
         Money captured = stored.payment().captured();
-        Map<MovementKind, Long> paid = movements.netByKind(stored.payment());
+        Map<MovementKind, Long> paid = movements.netByKind(scope, stored.payment());
         // The balance is also lowered by money that has not moved, or whose amount we do not know in this currency.
         long unconfirmed = reviewState.outflows().stream()
                 .filter(entry -> entry.operationKey() == null || entry.outflow().kind() == OutflowKind.TRANSFER)

@@ -212,7 +212,7 @@ class PaymentController {
                 .addObject("isItemGone", isItemGone)
                 .addObject("details", details)
                 .addObject("stored", details.stored())
-                .addObject("parts", bar.parts(details.stored(), reviewState))
+                .addObject("parts", bar.parts(user.scope(), details.stored(), reviewState))
                 .addObject(
                         "canLookUp",
                         !details.stored().payment().isMovedAway()

@@ -380,7 +380,7 @@ public class FindController {
     private static RefundFilter toRefundFilter(@Nullable String text, ListFilters query, DayRange days) {
         Set<RefundState> states = query.parse(
                 "state",
-                word -> word.equals("on_its_way")
+                word -> RefundState.of(word) == RefundState.READY
                         ? Set.of(RefundState.READY, RefundState.RUNNING)
                         : Set.of(RefundState.of(word)),
                 "filter.offered");

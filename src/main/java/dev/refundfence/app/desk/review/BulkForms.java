@@ -224,11 +224,7 @@ public final class BulkForms {
     private List<Row> followUpRows(String cause, CurrentUser user) {
         List<OpenReview> items = inboxEntries(user.scope(), cause);
         RefundNames names = RefundNames.ofInboxEntries(user.scope(), lines, items);
-        Map<RefundKey, Situation> found = situations.findAll(
-                user.scope(),
-                items.stream()
-                        .map(item -> Objects.requireNonNull(item.refundKey()))
-                        .toList());
+        Map<RefundKey, Situation> found = situationsOf(items, user);
         return items.stream()
                 .map(item -> {
                     String detail = item.caller() + " · " + Labels.provider(item.provider());
@@ -239,6 +235,14 @@ public final class BulkForms {
                     return row("" + item.id(), item, names, detail + mark, user);
                 })
                 .toList();
+    }
+
+    private Map<RefundKey, Situation> situationsOf(List<OpenReview> items, CurrentUser user) {
+        return situations.findAll(
+                user.scope(),
+                items.stream()
+                        .map(item -> Objects.requireNonNull(item.refundKey()))
+                        .toList());
     }
 
     private List<Row> undeliveredEventRows(CurrentUser user) {
@@ -262,13 +266,12 @@ public final class BulkForms {
         if (!canBeDecidedInBulk(cause)) {
             throw new ProblemException(RequestProblem.NOT_FOUND, "these items cannot be decided in bulk");
         }
-        Map<Subject, ReviewState> reviewStates =
-                service.reviewStates(user.scope(), inboxEntries(user.scope(), cause, batch));
+        Map<RefundKey, Situation> found = situationsOf(inboxEntries(user.scope(), cause, batch), user);
         // The inbox entries are read a second time, after the refunds' versions. If a refund changes in between, its
         // row carries the older version and the decision is rejected, so nobody decides on facts that the page did not
         // show.
         List<OpenReview> items = inboxEntries(user.scope(), cause, batch).stream()
-                .filter(item -> reviewStates.containsKey(item.subject()))
+                .filter(item -> found.containsKey(item.refundKey()))
                 .toList();
         RefundNames names = RefundNames.ofInboxEntries(user.scope(), lines, items);
         boolean isAboutExternalMoney = isOffered(Resolution.ALREADY_PAID, cause);
@@ -276,8 +279,9 @@ public final class BulkForms {
         List<Row> rows = new ArrayList<>();
         Set<Resolution> offered = EnumSet.noneOf(Resolution.class);
         for (OpenReview item : items) {
-            ReviewState reviewState = Objects.requireNonNull(reviewStates.get(item.subject()));
-            reviewState.offered().forEach(choice -> offered.add(choice.resolution()));
+            Situation situation = Objects.requireNonNull(found.get(item.refundKey()));
+            ReviewState reviewState = situation.review();
+            situation.decisions().forEach(decision -> offered.add(decision.resolution()));
             List<String> money = isAboutExternalMoney
                     ? externalMoney(item, reviewState, true, user)
                     : wrongAmount(item, reviewState, user);

@@ -56,7 +56,10 @@ public enum InboxStep implements LowerCaseEnum {
             case InboxCause.Held(HoldReason reason) -> reason == HoldReason.APPROVAL ? APPROVE : HELD;
             case InboxCause.OpenCase _ -> CHECK;
             case InboxCause.FollowUp followUp ->
-                followUp == InboxCause.FollowUp.BALANCE_CHANGED ? CHECK_FIRST : CONTACT;
+                switch (followUp) {
+                    case RETURNED, UNPAID -> CONTACT;
+                    case REOPENED, BALANCE_CHANGED -> CHECK_FIRST;
+                };
             case InboxCause.Review(ReviewReason reason) ->
                 reason == ReviewReason.INSUFFICIENT_BALANCE || reason == ReviewReason.SELLER_BALANCE_LOW
                         ? TOP_UP

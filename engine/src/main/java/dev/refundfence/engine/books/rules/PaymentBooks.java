@@ -559,6 +559,13 @@ public sealed class PaymentBooks permits CompleteBooks {
                 .toList();
     }
 
+    /** Whether the payout was recorded after this unpaid refund's request, and all money since then, paid or reserved, fits in its amount. */
+    public boolean explainsAllLaterMoney(Refund unpaid, Outflow payout) {
+        Predicate<Outflow> isLater = outflow -> outflow.lowersBalance()
+                && Objects.requireNonNull(outflow.countedAt()).isAfter(unpaid.createdAt());
+        return isLater.test(payout) && sumOutflowsAndReservations(isLater) <= unpaid.amountMinor();
+    }
+
     public DuplicateRule duplicateRule() {
         return new DuplicateRule(this, duplicateThresholdPercent);
     }

@@ -61,6 +61,8 @@ public sealed interface InboxCause {
     enum FollowUp implements InboxCause {
         RETURNED,
         UNPAID,
+        /** It was closed while other money counted for the customer, and that money no longer does. */
+        REOPENED,
         /** Its requester had seen another balance. A double click causes that too. */
         BALANCE_CHANGED;
 

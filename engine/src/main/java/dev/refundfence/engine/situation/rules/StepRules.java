@@ -74,6 +74,7 @@ record StepRules(SituationFacts facts, MoneyStatus status) {
             case WaitsFor.Simple.TOP_UP -> new InboxCause.Review(ReviewReason.INSUFFICIENT_BALANCE);
             case WaitsFor.Simple.SELLER_BALANCE_LOW -> new InboxCause.Review(ReviewReason.SELLER_BALANCE_LOW);
             case WaitsFor.Simple.RETURNED -> InboxCause.FollowUp.RETURNED;
+            case WaitsFor.Simple.REOPENED -> InboxCause.FollowUp.REOPENED;
             case WaitsFor.Simple.UNPAID ->
                 facts.has(Mark.REJECTED_FOR_CHANGED_BALANCE)
                         ? InboxCause.FollowUp.BALANCE_CHANGED
@@ -163,7 +164,7 @@ record StepRules(SituationFacts facts, MoneyStatus status) {
                         ? NextStep.CONFIRM_OTHER_MONEY
                         : NextStep.CHECK_OTHER_MONEY;
             case FAILED ->
-                facts.has(Mark.REJECTED_FOR_CHANGED_BALANCE)
+                cause() == InboxCause.FollowUp.BALANCE_CHANGED
                         ? NextStep.CHECK_OTHER_MONEY
                         : ifRefundable(NextStep.REFUND_ANEW);
             case RETURNED -> ifRefundable(NextStep.REFUND_AFTER_RETURN);
