@@ -5,10 +5,13 @@ import dev.refundfence.core.Caller;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.PaymentIds;
-import dev.refundfence.core.Truncate;
 import dev.refundfence.csv.Columns;
 import dev.refundfence.csv.CsvFile;
 import dev.refundfence.csv.CsvRow;
+import dev.refundfence.csv.FileError;
+import dev.refundfence.csv.FileError.Kind;
+import dev.refundfence.csv.FileErrorException;
+import dev.refundfence.csv.Numbers;
 import dev.refundfence.csv.TextFiles;
 import dev.refundfence.engine.batch.BatchLine;
 import dev.refundfence.engine.batch.BatchUploads;
@@ -19,6 +22,7 @@ import dev.refundfence.workflow.contract.PaymentRequest;
 import dev.refundfence.workflow.contract.PaymentRequestValidator;
 import dev.refundfence.workflow.contract.RefundRequestValidator;
 import java.math.BigDecimal;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
@@ -27,6 +31,7 @@ import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,7 +58,7 @@ final class BatchFileParser implements Iterator<BatchLine> {
     private static final String METADATA_PREFIX = "metadata.";
     // Not the currency, which is invalid if it is cut off.
     private static final Pattern DECIDES_PAYOUT =
-            Pattern.compile("(?i)operation_key|payment_id|seller|(provider|amount|captured).*");
+            Pattern.compile("operation_key|payment_id|seller|(provider|amount|captured).*");
     private static final Pattern WHOLE_NUMBER = Pattern.compile("\\d{1,16}");
 
     private final CsvFile csv;
@@ -127,8 +132,7 @@ final class BatchFileParser implements Iterator<BatchLine> {
     private static CsvRow firstRow(CsvFile csv) {
         CsvRow row = csv.next();
         if (row == null) {
-            throw new InvalidFileException(
-                    BatchProblem.NO_LINES, csv.headerLine() + 1, "the file has no lines below its header");
+            throw new InvalidFileException(BatchProblem.NO_LINES, csv.headerLine() + 1, Kind.NO_LINES.with());
         }
         return row;
     }
@@ -146,22 +150,20 @@ final class BatchFileParser implements Iterator<BatchLine> {
                             + " provider=stripe, provider_payment_id_column=id, amount=all and occasion=festival");
         }
         String amount = majorOrMinorColumn("amount");
-        List<String> errors = expectedColumns(amount)
-                .validate(header.stream()
-                        .filter(name -> !isMetadata(name)
-                                && !isProviderField(name)
-                                && !name.startsWith(MappedExport.COLUMN_PREFIX))
-                        .toList());
-        if (errors.isEmpty() && header.stream().distinct().count() < header.size()) {
-            errors = List.of("a custom column is repeated");
-        }
-        if (!errors.isEmpty() || isTooLong(header)) {
-            throw new InvalidFileException(
-                    BatchProblem.HEADER_INVALID,
-                    csv.headerLine(),
-                    Truncate.text(errors.isEmpty() ? "the header is too long" : String.join("; ", errors), 500)
-                            + ". The expected columns are " + expectedColumns(amount)
-                            + ". Use metadata.NAME for custom columns, and provider_fields.NAME for provider-specific fields");
+        List<String> custom = header.stream()
+                .filter(name ->
+                        isMetadata(name) || isProviderField(name) || name.startsWith(MappedExport.COLUMN_PREFIX))
+                .toList();
+        Columns expected = expectedColumns(amount);
+        var allowed = new Columns(
+                expected.required(),
+                Stream.concat(expected.optional().stream(), custom.stream()).toList());
+        List<FileError> errors =
+                new ArrayList<>(isTooLong(header) ? List.of(Kind.HEADER_TOO_LONG.with()) : allowed.findErrors(header));
+        if (!errors.isEmpty()) {
+            errors.set(0, errors.getFirst().at(csv.headerLine()));
+            errors.add(Kind.EXPECTED_COLUMNS.with(expected));
+            throw new InvalidFileException(BatchProblem.HEADER_INVALID, new FileErrorException(errors));
         }
     }
 
@@ -252,13 +254,11 @@ final class BatchFileParser implements Iterator<BatchLine> {
         requireIntact(csv, row, ++rowsRead);
         List<String> cells = export == null ? header.stream().map(row::text).toList() : export.translate(row);
         if (cells.stream().anyMatch(TextFiles::isUndecodable)) {
-            throw new InvalidFileException(BatchProblem.FILE_UNREADABLE, row.number(), TextFiles.WRONG_ENCODING);
+            throw new InvalidFileException(BatchProblem.FILE_UNREADABLE, row.number(), Kind.WRONG_ENCODING.with());
         }
         if (isTooLong(cells)) {
             throw new InvalidFileException(
-                    BatchProblem.LINE_MALFORMED,
-                    row.number(),
-                    "the line is longer than " + BatchUploads.MAX_LINE_LENGTH + " characters");
+                    BatchProblem.LINE_MALFORMED, row.number(), Kind.LINE_TOO_LONG.with(BatchUploads.MAX_LINE_LENGTH));
         }
         var fields = new Fields(header, cells);
         providerPaymentIds.add(row.number(), fields.text("provider_payment_id"));
@@ -268,23 +268,18 @@ final class BatchFileParser implements Iterator<BatchLine> {
     /** {@code position} counts the file's lines from 1, without its header and empty rows. */
     private static void requireIntact(CsvFile csv, CsvRow row, int position) {
         if (csv.isUnfinished(row)) {
-            throw new InvalidFileException(
-                    BatchProblem.FILE_TRUNCATED,
-                    row.number(),
-                    "the file ends in the middle of this line; download or save it again");
+            throw new InvalidFileException(BatchProblem.FILE_TRUNCATED, row.number(), Kind.ENDS_IN_LINE.with());
         }
-        String error = row.error();
-        if (TextFiles.WRONG_ENCODING.equals(error)) {
-            throw new InvalidFileException(BatchProblem.FILE_UNREADABLE, row.number(), TextFiles.WRONG_ENCODING);
-        }
+        FileError error = row.malformation();
         if (error != null) {
-            throw new InvalidFileException(BatchProblem.LINE_MALFORMED, row.number(), error);
+            throw new InvalidFileException(
+                    error.kind() == Kind.WRONG_ENCODING ? BatchProblem.FILE_UNREADABLE : BatchProblem.LINE_MALFORMED,
+                    row.number(),
+                    error);
         }
         if (position > BatchUploads.MAX_LINES) {
             throw new InvalidFileException(
-                    BatchProblem.TOO_MANY_LINES,
-                    row.number(),
-                    "the file has more than " + BatchUploads.MAX_LINES + " lines; split it");
+                    BatchProblem.TOO_MANY_LINES, row.number(), Kind.TOO_MANY_LINES.with(BatchUploads.MAX_LINES));
         }
     }
 
@@ -292,13 +287,10 @@ final class BatchFileParser implements Iterator<BatchLine> {
         if (export != null) {
             return export.mayBeCutOff(row);
         }
-        int last = row.size() - 1;
+
         // Uploading the result file must not confirm the line.
         return row.text("warnings").contains(LineWarning.MAY_BE_CUT_OFF.word())
-                || (row.mayBeCutOff(last)
-                        && DECIDES_PAYOUT
-                                .matcher(csv.headerAsWritten().get(last))
-                                .matches());
+                || DECIDES_PAYOUT.matcher(csv.cutOffColumn(row)).matches();
     }
 
     private BatchLine parseLine(CsvRow row, Fields fields) {
@@ -439,7 +431,7 @@ final class BatchFileParser implements Iterator<BatchLine> {
     }
 
     private static String parseCurrency(Fields row) throws InvalidValueException {
-        String currency = row.text("currency").toUpperCase(Locale.ROOT);
+        String currency = TextFiles.halfWidth(row.text("currency")).toUpperCase(Locale.ROOT);
         if (!Money.isCurrency(currency)) {
             throw new InvalidValueException(
                     LineError.CURRENCY_INVALID, "currency must be an ISO 4217 code, such as EUR");
@@ -451,7 +443,8 @@ final class BatchFileParser implements Iterator<BatchLine> {
         String currency = parseCurrency(row);
         String text = row.text(column);
         if (column.endsWith("_minor")) {
-            long minor = WHOLE_NUMBER.matcher(text).matches() ? Long.parseLong(text) : 0;
+            String digits = Numbers.plain(TextFiles.halfWidth(text));
+            long minor = WHOLE_NUMBER.matcher(digits).matches() ? Long.parseLong(digits) : 0;
             if (minor == 0 || minor > Money.MAX_MINOR) {
                 throw new InvalidValueException(
                         LineError.AMOUNT_UNREADABLE,
@@ -466,7 +459,7 @@ final class BatchFileParser implements Iterator<BatchLine> {
                     LineError.AMOUNT_UNREADABLE,
                     column + " must be above zero and look like "
                             + BigDecimal.valueOf(1500).setScale(Money.decimals(currency))
-                            + ", without a sign. A number such as 1,500 or 1.500 is ambiguous");
+                            + ", without a sign, an exponent or another currency's symbol. A number such as 1,500 or 1.500 is ambiguous");
         }
         return major;
     }

@@ -2,6 +2,8 @@ package dev.refundfence.app.batch;
 
 import dev.refundfence.app.limits.Bulkhead;
 import dev.refundfence.app.upload.UploadedFile;
+import dev.refundfence.csv.FileError;
+import dev.refundfence.csv.FileError.Kind;
 import dev.refundfence.http.ProblemException;
 import java.io.BufferedWriter;
 import java.io.IOException;
@@ -116,8 +118,7 @@ final class ExcelFile {
             throw new InvalidFileException(
                     BatchProblem.FILE_UNREADABLE,
                     lastLine + 1L,
-                    "the file is damaged, or is a zip file that is not an Excel workbook ("
-                            + damaged.getClass().getSimpleName() + "); save it as .xlsx or as CSV UTF-8");
+                    Kind.WORKBOOK_DAMAGED.with(damaged.getClass().getSimpleName()));
         }
     }
 
@@ -131,12 +132,11 @@ final class ExcelFile {
                     continue;
                 }
                 if (followsSheetWithContent) {
-                    throw unsupported(row, "a second sheet has content; save only the sheet with the refunds");
+                    throw unsupported(row, Kind.SECOND_SHEET.with());
                 }
                 // A person who has filtered the sheet believes that the other rows are not refunded.
                 if (row.isHidden()) {
-                    throw unsupported(
-                            row, "the row is hidden, perhaps by a filter; delete the hidden rows, or show them");
+                    throw unsupported(row, Kind.HIDDEN_ROW.with());
                 }
                 write(row, cells);
             }
@@ -161,16 +161,13 @@ final class ExcelFile {
         long length = 0;
         for (Cell cell : row) {
             if (cell != null && cell.getType() == CellType.FORMULA && cell.getFormula() != null) {
-                throw unsupported(
-                        row,
-                        "cell " + cell.getAddress() + " is a formula, whose saved value may be out of date;"
-                                + " replace the formulas with their values, or save the sheet as CSV UTF-8");
+                throw unsupported(row, Kind.FORMULA.with(cell.getAddress()));
             }
             cells.add(textOf(cell));
             // Many cells can refer to one long shared text.
             length += cells.getLast().length();
             if (length > WorkbookLimits.MAX_ROW_BYTES) {
-                throw unsupported(row, "the row is too long");
+                throw unsupported(row, Kind.LINE_TOO_LONG.with(WorkbookLimits.MAX_ROW_BYTES));
             }
         }
         while (!cells.isEmpty() && cells.getLast().isBlank()) {
@@ -216,7 +213,7 @@ final class ExcelFile {
         return id != null && ((id >= 27 && id <= 36) || (id >= 50 && id <= 58));
     }
 
-    private static InvalidFileException unsupported(Row row, String fix) {
-        return new InvalidFileException(BatchProblem.WORKBOOK_UNSUPPORTED, row.getRowNum(), fix);
+    private static InvalidFileException unsupported(Row row, FileError error) {
+        return new InvalidFileException(BatchProblem.WORKBOOK_UNSUPPORTED, row.getRowNum(), error);
     }
 }

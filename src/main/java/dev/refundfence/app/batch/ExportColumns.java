@@ -1,6 +1,7 @@
 package dev.refundfence.app.batch;
 
 import dev.refundfence.csv.CsvFile;
+import dev.refundfence.csv.FileError.Kind;
 import dev.refundfence.provider.ExportFormat;
 import java.util.Collections;
 import java.util.List;
@@ -22,7 +23,7 @@ record ExportColumns(List<String> names, List<List<String>> firstRows) {
     static ExportColumns of(CsvFile csv) {
         List<String> written = csv.headerAsWritten();
         if (BatchFileParser.isTooLong(written)) {
-            throw new InvalidFileException(BatchProblem.HEADER_INVALID, csv.headerLine(), "the header is too long");
+            throw new InvalidFileException(BatchProblem.HEADER_INVALID, csv.headerLine(), Kind.HEADER_TOO_LONG.with());
         }
         List<String> lowerCase =
                 written.stream().map(name -> name.toLowerCase(Locale.ROOT)).toList();

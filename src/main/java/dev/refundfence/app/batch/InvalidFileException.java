@@ -1,5 +1,8 @@
 package dev.refundfence.app.batch;
 
+import dev.refundfence.csv.FileError;
+import dev.refundfence.csv.FileErrorException;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** An uploaded file of refunds is rejected as a whole, and nothing of it is stored. The message names the line and the fix, in English. */
@@ -10,8 +13,12 @@ public final class InvalidFileException extends RuntimeException {
     private final @Nullable MappingError mappingError;
 
     /** {@code line} is numbered as in a spreadsheet, from 1. */
-    InvalidFileException(BatchProblem code, long line, String message) {
-        super("line " + line + ": " + message);
+    InvalidFileException(BatchProblem code, long line, FileError error) {
+        this(code, new FileErrorException(List.of(error.at(line))));
+    }
+
+    InvalidFileException(BatchProblem code, FileErrorException cause) {
+        super(cause.getMessage(), cause);
         this.code = code;
         this.mappingError = null;
     }
@@ -25,6 +32,11 @@ public final class InvalidFileException extends RuntimeException {
     /** Null if the file itself is wrong. */
     public @Nullable MappingError mappingError() {
         return mappingError;
+    }
+
+    /** What is wrong with the file itself; empty for a {@link #mappingError}. */
+    public List<FileError> errors() {
+        return getCause() instanceof FileErrorException cause ? FileErrorException.errorsOf(cause) : List.of();
     }
 
     public BatchProblem code() {

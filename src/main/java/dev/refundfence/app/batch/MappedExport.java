@@ -7,6 +7,8 @@ import dev.refundfence.core.Money;
 import dev.refundfence.core.Truncate;
 import dev.refundfence.csv.CsvFile;
 import dev.refundfence.csv.CsvRow;
+import dev.refundfence.csv.Numbers;
+import dev.refundfence.csv.TextFiles;
 import dev.refundfence.engine.batch.BatchLine;
 import dev.refundfence.engine.batch.OperationKeyGenerator;
 import dev.refundfence.engine.worker.Providers;
@@ -418,7 +420,7 @@ final class MappedExport {
         return IntStream.of(shownAmountColumn, amountColumn)
                 .filter(column -> column != NONE
                         && !recognized.isFromProvider()
-                        && NEGATIVE.matcher(row.cell(column)).lookingAt())
+                        && NEGATIVE.matcher(Numbers.plain(row.cell(column))).lookingAt())
                 .findFirst()
                 .orElse(NONE);
     }
@@ -505,7 +507,9 @@ final class MappedExport {
     }
 
     private String currencyOf(CsvRow row) {
-        return currencyColumn == NONE ? currency : row.cell(currencyColumn).toUpperCase(Locale.ROOT);
+        return currencyColumn == NONE
+                ? currency
+                : TextFiles.halfWidth(row.cell(currencyColumn)).toUpperCase(Locale.ROOT);
     }
 
     private static String text(@Nullable String value) {

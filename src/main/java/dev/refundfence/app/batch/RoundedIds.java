@@ -1,5 +1,6 @@
 package dev.refundfence.app.batch;
 
+import dev.refundfence.csv.FileError.Kind;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -10,7 +11,7 @@ import java.util.regex.Pattern;
  * that damage shows only in a whole column. Not thread-safe.
  */
 final class RoundedIds {
-    private static final String FIX = "Import the original export again, with this column's type set to Text";
+
     private static final Pattern SCIENTIFIC_NOTATION = Pattern.compile("\\d([.,]\\d+)?[Ee]\\+\\d+");
     private static final Pattern LONG_NUMBER = Pattern.compile("\\d{16,}");
     private static final Pattern ROUNDED_NUMBER = Pattern.compile("\\d{15}0+");
@@ -28,7 +29,8 @@ final class RoundedIds {
     static InvalidValueException errorOf(String column) {
         return new InvalidValueException(
                 LineError.ID_CORRUPTED,
-                column + ": a spreadsheet has turned this ID into a number and lost digits. " + FIX);
+                column
+                        + ": a spreadsheet has turned this ID into a number and lost digits. Import the original export again, with this column's type set to Text");
     }
 
     void add(long line, String id) {
@@ -45,10 +47,7 @@ final class RoundedIds {
     /** Call it after the column's last id. */
     void requireIntactColumn() {
         if (!hasIntactId && endingWithZeros.size() == ENOUGH_IDS) {
-            throw new InvalidFileException(
-                    BatchProblem.LINE_MALFORMED,
-                    firstLine,
-                    "a spreadsheet has rounded the provider's IDs: each has only zeros after its 15th digit. " + FIX);
+            throw new InvalidFileException(BatchProblem.LINE_MALFORMED, firstLine, Kind.ROUNDED_IDS.with());
         }
     }
 }

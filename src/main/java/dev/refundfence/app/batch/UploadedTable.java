@@ -2,6 +2,8 @@ package dev.refundfence.app.batch;
 
 import dev.refundfence.app.upload.UploadedFile;
 import dev.refundfence.csv.CsvFile;
+import dev.refundfence.csv.FileError.Kind;
+import dev.refundfence.csv.FileErrorException;
 import dev.refundfence.csv.TextFiles;
 import java.io.Closeable;
 import java.io.IOException;
@@ -43,11 +45,7 @@ public final class UploadedTable implements Closeable {
         String start = new String(file.open().readNBytes(4), StandardCharsets.ISO_8859_1);
         // Some systems export a web page under a name that ends with .xls.
         if (start.equals(COMPOUND_FILE) || start.equals("%PDF") || start.startsWith("<")) {
-            throw new InvalidFileException(
-                    BatchProblem.FILE_UNREADABLE,
-                    1,
-                    "this is an old Excel file (.xls), a workbook with a password, a PDF or a web page;"
-                            + " save the table as .xlsx without a password, or as CSV UTF-8");
+            throw new InvalidFileException(BatchProblem.FILE_UNREADABLE, 1, Kind.NOT_A_TABLE.with());
         }
         if (start.equals(ZIP)) {
             try (UploadedFile workbook = file) {
@@ -75,8 +73,8 @@ public final class UploadedTable implements Closeable {
     public CsvFile openCsv() throws IOException {
         try {
             return new CsvFile(TextFiles.open(file.open()), isKnownHeader);
-        } catch (IllegalArgumentException noHeader) {
-            throw new InvalidFileException(BatchProblem.FILE_UNREADABLE, 1, "" + noHeader.getMessage());
+        } catch (FileErrorException noHeader) {
+            throw new InvalidFileException(BatchProblem.FILE_UNREADABLE, noHeader);
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.refundfence.app.batch;
 
 import com.fasterxml.aalto.stax.InputFactoryImpl;
+import dev.refundfence.csv.FileError.Kind;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -95,10 +96,7 @@ final class WorkbookLimits {
         if (ids.size() > MAX_SHEETS
                 || ids.stream().distinct().count() < ids.size()
                 || ids.size() * largestPartBytes > MAX_BYTES_OF_ALL_SHEETS) {
-            throw new InvalidFileException(
-                    BatchProblem.FILE_UNREADABLE,
-                    1,
-                    "the workbook has too many sheets, or repeats one; save only the sheet with the refunds");
+            throw new InvalidFileException(BatchProblem.FILE_UNREADABLE, 1, Kind.TOO_MANY_SHEETS.with());
         }
     }
 
@@ -206,9 +204,7 @@ final class WorkbookLimits {
     private void require(boolean isWithinLimit) {
         if (!isWithinLimit) {
             throw new InvalidFileException(
-                    BatchProblem.FILE_UNREADABLE,
-                    Math.max(1, rowsOfPart),
-                    "the workbook is too large when uncompressed; save its sheet as CSV UTF-8");
+                    BatchProblem.FILE_UNREADABLE, Math.max(1, rowsOfPart), Kind.WORKBOOK_TOO_LARGE.with());
         }
     }
 }

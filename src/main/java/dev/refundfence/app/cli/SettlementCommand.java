@@ -128,8 +128,8 @@ final class SettlementCommand extends PrintingCommand {
     private String awaitComparison(ApiClient api, JsonNode uploaded) throws InterruptedException {
         String path = "/settlements/" + uploaded.path("id").asLong();
         JsonNode current = uploaded;
-        for (int polls = 0; !current.path("state").asString().equals(SettlementFile.DONE); polls++) {
-            if (current.path("state").asString().equals(SettlementFile.INTERRUPTED)) {
+        for (int polls = 0; !current.path("state").asString().equals(SettlementFile.State.DONE.word()); polls++) {
+            if (current.path("state").asString().equals(SettlementFile.State.INTERRUPTED.word())) {
                 throw new RejectedException(
                         "the import was interrupted, and the file is ignored; run the same command again");
             }

@@ -3,6 +3,7 @@ package dev.refundfence.app.settlement;
 import dev.refundfence.app.batch.UploadedTable;
 import dev.refundfence.app.settings.InstalledProviders;
 import dev.refundfence.csv.CsvFile;
+import dev.refundfence.csv.FileError.Kind;
 import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.report.PlainReport;
 import dev.refundfence.provider.report.Report;
@@ -36,14 +37,9 @@ public record SettlementAccount(String provider, String account, ReportFormat fo
         String accepted = format.name().equals(plain.name())
                 ? plain.title()
                 : format.title() + " as it was downloaded, or " + plain.title();
-        ReportFormat found = findFormat(csv.header())
-                .orElseThrow(() ->
-                        new IllegalArgumentException("the file's header matches no known format. Upload " + accepted));
+        ReportFormat found = findFormat(csv.header()).orElseThrow(() -> Kind.UNKNOWN_REPORT.exception(accepted));
         if (!List.of(plain.name(), format.name()).contains(found.name())) {
-            throw new IllegalArgumentException(
-                    "the file is " + found.title() + ", but " + provider + " accepts " + accepted
-                            + ". Choose the provider that the file came from, or set refunds.providers." + provider
-                            + ".settlement-format");
+            throw Kind.OTHER_REPORT.exception(found.title(), provider, accepted);
         }
         return found;
     }

@@ -3,6 +3,9 @@ package dev.refundfence.app.settlement;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.Sha256;
 import dev.refundfence.csv.CsvFile;
+import dev.refundfence.csv.FileError;
+import dev.refundfence.csv.FileError.Kind;
+import dev.refundfence.csv.FileErrorException;
 import dev.refundfence.csv.LineErrors;
 import dev.refundfence.engine.settlement.SettlementFile.Content;
 import dev.refundfence.engine.settlement.SettlementFiles;
@@ -13,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,7 +44,7 @@ final class SettlementFileCheck {
     private long lineCount;
     private long totalMinor;
     private long refundCount;
-    private final @Nullable String warning;
+    private final List<FileError> warnings;
 
     /** Throws {@link IllegalArgumentException}, with a message for the operator, if the file must be rejected. */
     SettlementFileCheck(CsvFile csv, SettlementAccount account) {
@@ -50,10 +54,12 @@ final class SettlementFileCheck {
         LineErrors errors = report.readAll(this::addLine);
         addErrorsForRepeats(errors);
         if (errors.count() > 0) {
-            throw new IllegalArgumentException(errors.count() + " of " + report.rowCount() + " lines are invalid:\n  "
-                    + String.join("\n  ", errors.firstErrors()));
+            FileError summary = Kind.INVALID_LINES.with(errors.count(), report.rowCount());
+            throw new FileErrorException(
+                    summary.text() + ":\n  " + String.join("\n  ", errors.firstErrors()),
+                    Stream.concat(Stream.of(summary), errors.first().stream()).toList());
         }
-        warning = report.warning();
+        warnings = report.warnings();
     }
 
     Content toFileDescription(String sha256, String name, @Nullable String ignoredWarning) {
@@ -80,17 +86,21 @@ final class SettlementFileCheck {
         return firstLines;
     }
 
-    /** Why the file may be incomplete or from another account; null if there is no sign of that. */
+    /** Why the file may be incomplete or from another account. */
+    List<FileError> warnings() {
+        return warnings;
+    }
+
+    /** The {@link #warnings} in English; null if there are none. */
     @Nullable
     String warning() {
-        return warning;
+        return report.warning();
     }
 
     private void addLine(SettlementLine line) {
         totalMinor += line.amount().minor();
         if (++lineCount > MAX_LINES || totalMinor > MAX_TOTAL_MINOR) {
-            throw new IllegalArgumentException("the file has more than " + MAX_LINES
-                    + " refunds, or their sum is too large; download shorter periods");
+            throw Kind.REPORT_TOO_LARGE.exception(MAX_LINES);
         }
         if (firstLines.size() < SettlementFiles.CHUNK_SIZE) {
             firstLines.add(line);
@@ -103,25 +113,14 @@ final class SettlementFileCheck {
 
     private void addErrorsForRepeats(LineErrors errors) {
         long[] rows = lineNumbers.build().toArray();
-        reportRepeats(
-                rows,
-                lineHashes.build().toArray(),
-                1,
-                errors,
-                "duplicate of line %d; upload each report once, as it was downloaded");
+        reportRepeats(rows, lineHashes.build().toArray(), 1, errors, Kind.REPEATED_LINE);
         if (errors.count() == 0) {
-            reportRepeats(
-                    rows,
-                    refundIdHashes.build().toArray(),
-                    MAX_LINES_PER_REFUND,
-                    errors,
-                    "the refund on line %d appears on more than " + MAX_LINES_PER_REFUND
-                            + " lines; check the refund ID column");
+            reportRepeats(rows, refundIdHashes.build().toArray(), MAX_LINES_PER_REFUND, errors, Kind.REPEATED_REFUND);
         }
     }
 
     /** Reports each line whose hash occurs more than {@code allowed} times. Sorts, because a map would need ten times the memory. */
-    private static void reportRepeats(long[] rows, long[] hashes, int allowed, LineErrors errors, String message) {
+    private static void reportRepeats(long[] rows, long[] hashes, int allowed, LineErrors errors, Kind kind) {
         long[] sorted = hashes.clone();
         Arrays.sort(sorted);
         long[] firstRow = new long[sorted.length];
@@ -132,7 +131,7 @@ final class SettlementFileCheck {
             if (times[place]++ == 0) {
                 firstRow[place] = rows[i];
             } else if (times[place] > allowed) {
-                errors.add(rows[i], message.replace("%d", "" + firstRow[place]));
+                errors.add(rows[i], List.of(kind.with(firstRow[place], allowed)));
             }
         }
     }

@@ -7,6 +7,8 @@ import dev.refundfence.app.operator.OperatorProblem;
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.core.Truncate;
 import dev.refundfence.csv.CsvFile;
+import dev.refundfence.csv.FileError.Kind;
+import dev.refundfence.csv.FileErrorException;
 import dev.refundfence.engine.settlement.OpenDifferences;
 import dev.refundfence.engine.settlement.SettlementFile;
 import dev.refundfence.engine.settlement.SettlementFiles;
@@ -38,7 +40,7 @@ import org.springframework.stereotype.Component;
 
 /**
  * Imports providers' settlement files, and builds each file's statement: how the file differs from our records. A rejection is a
- * {@link ProblemException}, and stores nothing. The controllers check the operator's role. Thread-safe.
+ * {@link ProblemException} or a {@link RejectedFileException}, and stores nothing. The controllers check the operator's role. Thread-safe.
  */
 @Component
 public final class Settlements {
@@ -105,6 +107,7 @@ public final class Settlements {
      * Validates the whole file, then stores and compares it in the background, even if the client disconnects. Idempotent.
      *
      * @return the file's state after a short wait; poll {@link #fileOrThrow} for its progress
+     * @throws RejectedFileException if the file is invalid, or is suspicious and not forced
      * @throws IOException if the temporary copy cannot be written or read
      */
     public SettlementFile upload(String provider, InputStream bytes, UploadOptions options, String operator)
@@ -118,7 +121,7 @@ public final class Settlements {
             String sha256 = upload.sha256();
             SettlementFile known = files.find(provider, account.account(), sha256);
             boolean needsNoStoring = known != null
-                    && (known.state().equals(SettlementFile.DONE) || fileIdsInProgress.contains(known.id()));
+                    && (known.state() == SettlementFile.State.DONE || fileIdsInProgress.contains(known.id()));
             if (known != null && needsNoStoring && options.expectedRefunds() == null) {
                 return known;
             }
@@ -127,10 +130,11 @@ public final class Settlements {
             if (known != null && needsNoStoring) {
                 return known;
             }
-            String warning = known == null ? findWarning(check, account) : null;
-            if (warning != null && !options.force()) {
-                throw new ProblemException(OperatorProblem.FILE_SUSPICIOUS, "nothing was stored, because " + warning);
+            FileErrorException doubt = known == null ? findDoubt(check, account) : null;
+            if (doubt != null && !options.force()) {
+                throw new RejectedFileException(doubt, true);
             }
+            String warning = doubt == null ? null : doubt.getMessage();
             SettlementFile file = files.beginUpload(
                     check.toFileDescription(sha256, Truncate.text(options.name(), MAX_NAME_LENGTH), warning), operator);
             LOG.info(
@@ -147,8 +151,7 @@ public final class Settlements {
             awaitBriefly(storing);
             return fileOrThrow(file.id());
         } catch (InvalidFileException unreadable) {
-            throw new ProblemException(
-                    OperatorProblem.FILE_INVALID, "nothing was stored, because of " + unreadable.getMessage());
+            throw new RejectedFileException(new FileErrorException(unreadable.errors()), false);
         } finally {
             if (storing == null) {
                 releaseSlot.run();
@@ -274,31 +277,30 @@ public final class Settlements {
         try (CsvFile csv = upload.openCsv()) {
             SettlementFileCheck check = new SettlementFileCheck(csv, account);
             if (refunds != null && refunds != check.refundCount()) {
-                throw new IllegalArgumentException("the file has " + check.refundCount() + " refunds, but you expected "
-                        + refunds + " (returned refunds are not counted). Download the file again");
+                throw Kind.WRONG_REFUND_COUNT.exception(check.refundCount(), refunds);
             }
             return check;
         } catch (IllegalArgumentException wrong) {
-            throw new ProblemException(
-                    OperatorProblem.FILE_INVALID, "nothing was stored, because " + wrong.getMessage());
+            throw new RejectedFileException(wrong, false);
         }
     }
 
-    private @Nullable String findWarning(SettlementFileCheck check, SettlementAccount account) {
-        if (check.warning() == null
-                && check.firstLines().size() >= MIN_LINES_FOR_ACCOUNT_WARNING
-                && !files.matchesAnyRecord(account.provider(), account.account(), check.firstLines())) {
-            return "the file seems to be from another account: our records have none of its first "
-                    + check.firstLines().size() + " refunds, and none of their payments";
+    private @Nullable FileErrorException findDoubt(SettlementFileCheck check, SettlementAccount account) {
+        String warning = check.warning();
+        if (warning != null) {
+            return new FileErrorException(warning, check.warnings());
         }
-        return check.warning();
+        return check.firstLines().size() >= MIN_LINES_FOR_ACCOUNT_WARNING
+                        && !files.matchesAnyRecord(account.provider(), account.account(), check.firstLines())
+                ? Kind.UNKNOWN_REFUNDS.exception(check.firstLines().size())
+                : null;
     }
 
     private void storeAndCompare(
             SettlementFile file, UploadedTable upload, SettlementAccount account, Runnable releaseSlot) {
         fileIdsInProgress.add(file.id());
         try (upload) {
-            if (file.state().equals(SettlementFile.STORING)) {
+            if (file.state() == SettlementFile.State.STORING) {
                 storeLines(file, upload, account);
             }
             files.compareAndStoreEvidence(file);
@@ -339,10 +341,11 @@ public final class Settlements {
 
     private SettlementFile comparedFileOrThrow(long id) {
         SettlementFile file = fileOrThrow(id);
-        if (!file.state().equals(SettlementFile.DONE)) {
+        if (file.state() != SettlementFile.State.DONE) {
             throw new ProblemException(
                     OperatorProblem.FILE_NOT_PROCESSED,
-                    "the file has not been processed yet: its state is " + file.state());
+                    "the file has not been processed yet: its state is "
+                            + file.state().word());
         }
         return file;
     }

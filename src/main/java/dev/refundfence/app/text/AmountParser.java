@@ -2,7 +2,7 @@ package dev.refundfence.app.text;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.csv.Numbers;
-import java.text.Normalizer;
+import dev.refundfence.csv.TextFiles;
 import java.util.Currency;
 import java.util.List;
 import java.util.Locale;
@@ -21,13 +21,10 @@ public final class AmountParser {
 
     /** Null unless the text is clearly one amount above zero, in major units of a known currency. */
     public static @Nullable Money parse(String text, String currency) {
-        // Normalizing would turn superscripts and the like into digits: 5² would become 52.
-        if (!Money.isCurrency(currency)
-                || text.chars().anyMatch(letter -> Character.getType(letter) == Character.OTHER_NUMBER)) {
+        if (!Money.isCurrency(currency)) {
             return null;
         }
-        // A Chinese or Japanese keyboard types full-width digits.
-        String number = withoutUnit(Normalizer.normalize(text, Normalizer.Form.NFKC), currency);
+        String number = withoutUnit(TextFiles.halfWidth(text), currency);
         if (currency.equals("TWD")) {
             number = TWD_AMOUNT.matcher(number).matches() ? number.replace(",", "") : "";
         }

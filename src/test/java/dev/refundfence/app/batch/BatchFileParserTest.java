@@ -35,6 +35,7 @@ class BatchFileParserTest {
                 "operation_key,payment_id,amount,currency\nk,p,12.50,EUR",
                 "operation_key,payment_id,amount,currency,customer\nk,p,12.50,EUR,Ann",
                 "operation_key,payment_id,amount,currency,,\nk,p,12.50,EUR\n",
+                "Operation Key,Payment ID,Amount,Currency\nk,p,１２．５,ＥＵＲ\n",
                 "sep=;\r\noperation_key;payment_id;amount;currency\r\nk;p;12,50;EUR\r\n",
                 "Refunds, May\nExported;2026-05-31\n\noperation_key;payment_id;amount;currency\nk;p;12,50;EUR\n",
                 "operation_key, payment_id, amount, currency\nk, p, \"12,50\", EUR\n",
@@ -118,6 +119,7 @@ class BatchFileParserTest {
             strings = {
                 "operation_key,payment_id,currency,amount\nk,p,EUR,5\nl,p,EUR,10",
                 "operation_key,payment_id,currency,amount,,\nk,p,EUR,5\nl,p,EUR,10",
+                "amount,currency,Operation Key,Payment ID\n5,EUR,k,p\n5,EUR,l,p",
                 "payment_id,amount,currency,Operation_Key\np,5,EUR,k\np,5,EUR,l",
                 "operation_key,amount,currency,payment_id\nk,5,EUR,p\nl,5,EUR,p",
                 "operation_key,payment_id,amount,currency,warnings\nk,p,5,EUR,\nl,p,10,EUR,may_be_cut_off\n"
@@ -162,6 +164,7 @@ class BatchFileParserTest {
         assertThat(rejection("Refunds\n\noperation_key,amount\nk,5\n")).startsWith("header_invalid line 3");
         assertThat(rejection("\"" + HEADER.strip() + "\"\n\"k,p,5,EUR\"\n")).contains("line 1", "in one cell");
         assertThat(rejection(good + "\"l,p,5,EUR\"\n")).contains("line 4", "in one cell");
+        assertThat(rejection(good + "\n".repeat(2_000_000))).contains("more than 2000000 empty lines");
         assertThat(rejection(HEADER)).startsWith("no_lines line 2");
     }
 

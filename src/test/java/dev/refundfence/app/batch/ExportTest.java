@@ -143,6 +143,8 @@ class ExportTest {
             1,000    | eur | amount_unreadable
             1.000    | eur | amount_unreadable
             45.005   | eur | amount_unreadable
+            45,-     | eur | amount_unreadable
+            (45.00)  | eur | Amount: negative, so this is not a received payment
             -45.00   | eur | Amount: negative, so this is not a received payment
             4.5E+1   | eur | amount_unreadable
             45.00    |     | currency_invalid

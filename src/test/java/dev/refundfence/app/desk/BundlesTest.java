@@ -7,6 +7,7 @@ import dev.refundfence.app.batch.MappingError;
 import dev.refundfence.app.desk.page.Language;
 import dev.refundfence.app.desk.page.Messages;
 import dev.refundfence.app.desk.review.InboxStep;
+import dev.refundfence.csv.FileError;
 import dev.refundfence.engine.batch.Batches;
 import dev.refundfence.engine.batch.FoundLine;
 import dev.refundfence.engine.batch.LineResult;
@@ -132,6 +133,7 @@ class BundlesTest {
                         RejectionCode.OPERATION_KEY_CANCELLED),
                 "rejected_because.");
         assertHasMessages(MappingError.values(), "mapping.");
+        assertHasMessages(FileError.Kind.values(), "file_error.");
         assertHasMessages(ResolutionResult.Obstacle.values(), "rejection.");
         assertHasMessages(LineVerdict.values(), "verdict.");
         assertHasMessages(LineWarning.values(), "warning.", "warning_advice.");

@@ -145,6 +145,7 @@ class SettlementFileCheckTest {
             STRIPE | "ch_2","Shop"       | "ch_2","acct_2"     | line 4: this row is for account 'acct_2'
             ADYEN  | 8800000000000002    | 8.8E+15             | a complete ID
             ADYEN  | 1.250               | -1.250              | without a sign
+            ADYEN  | 1.250               | (1.250)             | without a sign
             PAYPAL | 70000               | 700.00              | digits only
             PAYPAL | 70000               | 70050               | smallest unit of JPY
             PAYPAL | "FF",3              | ~~                  | the file is truncated
@@ -166,6 +167,12 @@ class SettlementFileCheckTest {
     @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
             STRIPE | -25.00             | -25
             STRIPE | -25.00             | -25,00
+            STRIPE | -25.00             | −25.00
+            STRIPE | -25.00             | (25.00)
+            STRIPE | -25.00             | 25.00-
+            STRIPE | reporting_category | Reporting Category
+            PLAIN  | 2500,EUR           | 2 500,ＥＵＲ
+            ADYEN  | 2026-12-23 10:00:00 | 23 Dec 2026 10:00
             ADYEN  | 2026-12-23 10:00:00 | 23.12.2026 10:00
             ADYEN  | 2026-12-23 10:00:00 | 2026/12/23 10:00
             ADYEN  | 2026-12-23 10:00:00 | 23/12/2026 10:00

@@ -26,7 +26,7 @@ record Pages(Users users, DeskClient desk, JdbcClient database) {
         assertShows("/desk/audit", "not owed");
         assertShows("/desk/batches", "unapproved");
         assertShows("/desk/find?q=ready@example.com", "30.00");
-        assertShows("/desk/movements?from=2020-01-01", "Returned to us -€60.00");
+        assertShows("/desk/movements?from=2020-01-01", "Returned or dismissed -€60.00");
         assertShows("/desk/providers", "Stripeuk");
         assertShows("/desk/reconciliation/statement?id=1", "re_unknown");
     }

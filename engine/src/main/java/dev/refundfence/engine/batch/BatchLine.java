@@ -62,7 +62,7 @@ public sealed interface BatchLine {
      * @param hasItem whether the line names an item of its payment, such as a ticket's number
      * @param shownMinor the amount that the file shows for the payment, in minor units of the payment's currency; null if it shows none
      * @param showsRefund whether the file says that the payment was refunded or charged back
-     * @param mayBeCutOff whether the file ends in the line's amount, key, ID or status. Stored only if true, so that 0.3.0 can read all other lines
+     * @param mayBeCutOff whether the file ends in the line's amount, key, ID or status. Stored only if true
      */
     record ExportFacts(
             boolean hasItem,

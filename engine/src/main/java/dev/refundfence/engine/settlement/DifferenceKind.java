@@ -1,5 +1,6 @@
 package dev.refundfence.engine.settlement;
 
+import com.fasterxml.jackson.annotation.JsonValue;
 import dev.refundfence.core.LowerCaseEnum;
 
 /** The ways in which a settlement file and our records can differ about one refund or dispute, the most urgent first. */
@@ -56,5 +57,11 @@ public enum DifferenceKind implements LowerCaseEnum {
 
     public String advice() {
         return advice;
+    }
+
+    @JsonValue
+    @Override
+    public String word() {
+        return LowerCaseEnum.super.word();
     }
 }

@@ -1,5 +1,7 @@
 package dev.refundfence.engine.settlement;
 
+import com.fasterxml.jackson.annotation.JsonValue;
+import dev.refundfence.core.LowerCaseEnum;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -9,23 +11,27 @@ import org.jspecify.annotations.Nullable;
  * @param id the same whenever the same bytes are uploaded for the same account
  * @param uploadedBy the operator who uploaded it first
  * @param uploadedAt the time of that first upload, by the database's clock
- * @param state {@link #STORING}, {@link #INTERRUPTED}, {@link #COMPARING} or {@link #DONE}
  * @param linesDone how many refund lines have been stored or, once all are, compared
  */
 public record SettlementFile(
-        long id, Content content, String uploadedBy, Instant uploadedAt, String state, long linesDone) {
+        long id, Content content, String uploadedBy, Instant uploadedAt, State state, long linesDone) {
 
-    /** The file's lines are being stored. No comparison uses them yet. */
-    public static final String STORING = "storing";
+    public enum State implements LowerCaseEnum {
+        /** The file's lines are being stored. No comparison uses them yet. */
+        STORING,
+        /** Storing has stopped, and no comparison uses the file's lines. Uploading the file again resumes it. */
+        INTERRUPTED,
+        /** All lines are stored. Those that differ from our records are being recorded as evidence, which we then check with the provider. */
+        COMPARING,
+        /** The comparison has finished, and its totals and differences ({@link Statement}) can be shown. */
+        DONE;
 
-    /** Storing has stopped, and no comparison uses the file's lines. Uploading the file again resumes it. */
-    public static final String INTERRUPTED = "interrupted";
-
-    /** All lines are stored. Those that differ from our records are being recorded as evidence, which we then check with the provider. */
-    public static final String COMPARING = "comparing";
-
-    /** The comparison has finished, and its totals and differences ({@link Statement}) can be shown. */
-    public static final String DONE = "done";
+        @JsonValue
+        @Override
+        public String word() {
+            return LowerCaseEnum.super.word();
+        }
+    }
 
     /**
      * What is known of a file before it is stored.
@@ -50,4 +56,18 @@ public record SettlementFile(
             @Nullable Instant periodUntil,
             @Nullable String ignoredWarning,
             @Nullable String skippedRows) {}
+
+    /** Whether the file's lines are being stored. */
+    public boolean beingStored() {
+        return state == State.STORING;
+    }
+
+    /** Whether the file's lines are being stored or compared. */
+    public boolean inProgress() {
+        return beingStored() || state == State.COMPARING;
+    }
+
+    public boolean wasInterrupted() {
+        return state == State.INTERRUPTED;
+    }
 }

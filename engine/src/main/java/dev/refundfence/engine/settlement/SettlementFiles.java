@@ -243,10 +243,12 @@ public final class SettlementFiles {
                         row.get(SETTLEMENT_FILES.LINES_DONE)));
     }
 
-    private static String state(SettlementFilesRecord row, Instant stoppedBefore) {
+    private static SettlementFile.State state(SettlementFilesRecord row, Instant stoppedBefore) {
         if (row.getStoredAt() == null) {
-            return row.getProgressAt().isBefore(stoppedBefore) ? SettlementFile.INTERRUPTED : SettlementFile.STORING;
+            return row.getProgressAt().isBefore(stoppedBefore)
+                    ? SettlementFile.State.INTERRUPTED
+                    : SettlementFile.State.STORING;
         }
-        return row.getComparedAt() == null ? SettlementFile.COMPARING : SettlementFile.DONE;
+        return row.getComparedAt() == null ? SettlementFile.State.COMPARING : SettlementFile.State.DONE;
     }
 }

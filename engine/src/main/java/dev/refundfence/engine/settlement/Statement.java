@@ -44,7 +44,7 @@ public record Statement(
 
     long countOf(DifferenceKind kind) {
         return counts.stream()
-                .filter(count -> count.name().equals(kind.word()))
+                .filter(count -> count.name() == kind)
                 .mapToLong(Count::count)
                 .sum();
     }
@@ -73,15 +73,13 @@ public record Statement(
     /**
      * How many differences of one kind the statement has, with the title and advice that operators see for that kind.
      *
-     * @param name a {@link DifferenceKind#word}
      * @param notListed how many of them {@link Statement#differences} leaves out
      */
-    public record Count(String name, String title, String advice, long count, long open, long notListed) {}
+    public record Count(DifferenceKind name, String title, String advice, long count, long open, long notListed) {}
 
     /**
      * A difference about one refund, or about one dispute, whose id is then the {@code providerRefundId}.
      *
-     * @param name a {@link DifferenceKind#word}
      * @param open false if an operator has explained it, the provider still has time to report it, or it is a return that we recorded too
      * @param digest changes with the facts of the difference, so that an explanation lapses when they change
      * @param isReturn true if we recorded that the refund's money came back (a return), and no settlement file shows that
@@ -92,7 +90,7 @@ public record Statement(
      * @param explanation null unless a person has explained it
      */
     public record Difference(
-            String name,
+            DifferenceKind name,
             boolean open,
             String providerRefundId,
             String digest,

@@ -1,6 +1,5 @@
 package dev.refundfence.engine.settlement;
 
-import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.settlement.RefundMovements.Moved;
 import dev.refundfence.engine.settlement.Statement.Count;
@@ -85,8 +84,7 @@ final class StatementBuilder {
     }
 
     void addDifference(Difference difference) {
-        DifferenceTally kind = talliesByKind.computeIfAbsent(
-                LowerCaseEnum.parse(DifferenceKind.class, difference.name()), first -> new DifferenceTally());
+        DifferenceTally kind = talliesByKind.computeIfAbsent(difference.name(), first -> new DifferenceTally());
         kind.count++;
         kind.openCount += difference.open() ? 1 : 0;
         List<Difference> listed = difference.open() ? kind.open : kind.closed;
@@ -122,7 +120,7 @@ final class StatementBuilder {
         List<Difference> differences = new ArrayList<>();
         talliesByKind.forEach((name, kind) -> {
             long notListed = kind.count - kind.open.size() - kind.closed.size();
-            counts.add(new Count(name.word(), name.title(), name.advice(), kind.count, kind.openCount, notListed));
+            counts.add(new Count(name, name.title(), name.advice(), kind.count, kind.openCount, notListed));
             differences.addAll(kind.open);
             differences.addAll(kind.closed);
         });

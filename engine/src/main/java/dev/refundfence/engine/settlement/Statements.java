@@ -159,7 +159,7 @@ public final class Statements {
                     .set(SETTLEMENT_EXPLANATIONS.PROVIDER, account.provider())
                     .set(SETTLEMENT_EXPLANATIONS.PROVIDER_ACCOUNT, account.account())
                     .set(SETTLEMENT_EXPLANATIONS.PROVIDER_REFUND_ID, providerRefundId)
-                    .set(SETTLEMENT_EXPLANATIONS.DIFFERENCE, seen.get().name())
+                    .set(SETTLEMENT_EXPLANATIONS.DIFFERENCE, seen.get().name().word())
                     .set(SETTLEMENT_EXPLANATIONS.DIGEST, digest)
                     .set(SETTLEMENT_EXPLANATIONS.EXPLAINED_BY, operator)
                     .set(SETTLEMENT_EXPLANATIONS.REASON, reason)
@@ -169,7 +169,10 @@ public final class Statements {
             if (inserted > 0) {
                 OpenDifferences.noteExplanation(tx, file);
                 String detail = String.join(
-                        ", ", account.provider(), providerRefundId, seen.get().name());
+                        ", ",
+                        account.provider(),
+                        providerRefundId,
+                        seen.get().name().word());
                 OperatorActions.record(
                         tx,
                         new OperatorActions.Action(
@@ -268,7 +271,7 @@ public final class Statements {
                 .sorted()
                 .toList();
         return new Difference(
-                kind.word(),
+                kind,
                 open,
                 shown.providerRefundId(),
                 digest(kind, facts + " " + (inBooks == null ? "" : inBooks.amount())),
@@ -287,7 +290,7 @@ public final class Statements {
 
     private static Difference toDifference(Absent refund, DifferenceKind kind) {
         return new Difference(
-                kind.word(),
+                kind,
                 kind == DifferenceKind.MISSING,
                 refund.providerRefundId(),
                 digest(kind, refund.isReturn() + " " + refund.inBooks().amount()),

@@ -45,8 +45,8 @@ class AbsentRefundsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"PT0S, missing, 1", "P1D, before_period, 0", "P30D, before_period, 0"})
-    void first_file_lists_a_refund_from_before_its_first_row(Duration later, String kind, int open) {
+    @CsvSource({"PT0S, MISSING, 1", "P1D, BEFORE_PERIOD, 0", "P30D, BEFORE_PERIOD, 0"})
+    void first_file_lists_a_refund_from_before_its_first_row(Duration later, DifferenceKind kind, int open) {
         pay();
         Instant firstRow = store.transactions.read(DatabaseClock::read).plus(later);
 
@@ -66,7 +66,7 @@ class AbsentRefundsTest {
         Statement statement = statementOf(null, null, List.of(line));
 
         assertThat(statement.differences())
-                .filteredOn("name", "missing")
+                .filteredOn("name", DifferenceKind.MISSING)
                 .extracting(Statement.Difference::providerRefundId)
                 .containsExactly(earliest);
         assertThat(statement.periodFrom()).isNotNull().isEqualTo(statement.periodUntil());

@@ -44,7 +44,7 @@ class ReturnedRefundTest {
 
         assertThat(statement.differences())
                 .extracting(Statement.Difference::name)
-                .doesNotContain(DifferenceKind.NOT_IN_BOOKS.word(), DifferenceKind.TWICE.word());
+                .doesNotContain(DifferenceKind.NOT_IN_BOOKS, DifferenceKind.TWICE);
         assertThat(statement.totals())
                 .extracting(Statement.Total::refundedInBooks)
                 .containsExactly(new Statement.Sum(1, 1_500));

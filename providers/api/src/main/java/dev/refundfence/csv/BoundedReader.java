@@ -10,6 +10,14 @@ public final class BoundedReader extends FilterReader {
     /** In characters. More than the largest refund request that the HTTP API accepts, plus what the CSV parser reads ahead. */
     public static final int MAX_LINE_LENGTH = 256 * 1024;
 
+    static final class LineTooLongException extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        LineTooLongException() {
+            super("a line is too long; check for a missing closing quote");
+        }
+    }
+
     private long lineLength;
     private int lastCharacter = -1;
 
@@ -46,7 +54,7 @@ public final class BoundedReader extends FilterReader {
     private void addToLineLength(int characters) throws IOException {
         lineLength += characters;
         if (lineLength > MAX_LINE_LENGTH) {
-            throw new IOException("a line is too long; check for a missing closing quote");
+            throw new LineTooLongException();
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.refundfence.csv;
 
+import dev.refundfence.csv.FileError.Kind;
 import java.io.BufferedReader;
 import java.io.Closeable;
 import java.io.IOException;
@@ -13,6 +14,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
+import org.apache.commons.csv.CSVException;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVParser;
 import org.apache.commons.csv.CSVRecord;
@@ -22,9 +24,8 @@ import org.jspecify.annotations.Nullable;
 public final class CsvFile implements Closeable {
 
     private static final int ROWS_SEARCHED_FOR_HEADER = 20;
-    // This happens when a spreadsheet that expects another delimiter opens and saves the file.
-    private static final String IN_ONE_CELL =
-            "the whole line is in one cell; use the original file, or split the column (in Excel: Text to Columns)";
+    // More than a spreadsheet has. Skipping as many as fit into an upload would take minutes.
+    private static final int MAX_EMPTY_ROWS = 2_000_000;
 
     private final BoundedReader reader;
     private final char delimiter;
@@ -37,7 +38,8 @@ public final class CsvFile implements Closeable {
     // How many cells each row must have. Zero until a row has fitted the header.
     private int width;
     // The syntax error that follows rowsAhead.
-    private @Nullable String readError;
+    private @Nullable FileError readError;
+    private int emptyRows;
     private boolean isAtEnd;
     private boolean allowsUndecodable;
     private boolean allowsUnnamedColumns;
@@ -68,35 +70,54 @@ public final class CsvFile implements Closeable {
             CSVRecord row = readHeader(isKnownHeader);
             headerLine = row.getRecordNumber();
             headerAsWritten = row.stream().map(CsvFile::withSingleBlanks).toList();
-        } catch (IOException invalid) {
+        } catch (FileErrorException invalid) {
             text.close();
-            throw new IllegalArgumentException("the header cannot be read: " + invalid.getMessage(), invalid);
+            throw invalid;
         }
-        header = normalizeNames(headerAsWritten);
+        List<String> names = normalizeNames(headerAsWritten);
+        boolean isInWords = !isKnownHeader.test(named(names)) && isKnownHeader.test(named(withUnderscores(names)));
+        header = isInWords ? withUnderscores(names) : names;
     }
 
-    private CSVRecord readHeader(Predicate<List<String>> isKnownHeader) throws IOException {
+    private CSVRecord readHeader(Predicate<List<String>> isKnownHeader) {
         readAhead(ROWS_SEARCHED_FOR_HEADER);
         if (rowsAhead.isEmpty()) {
-            throw new IOException(Objects.requireNonNullElse(readError, "the file is empty"));
+            throw invalid(parser.getRecordNumber() + 1, Objects.requireNonNullElse(readError, Kind.EMPTY.with()));
         }
-        int position = TableStart.findHeader(peek(), row -> isKnownHeader.test(named(normalizeNames(row))));
+        int position = TableStart.findHeader(peek(), row -> {
+            List<String> names = named(normalizeNames(row));
+            return isKnownHeader.test(names) || isKnownHeader.test(withUnderscores(names));
+        });
         CSVRecord names = List.copyOf(rowsAhead).get(position);
         if (names.stream().anyMatch(TextFiles::isUndecodable)) {
-            throw new IOException(TextFiles.WRONG_ENCODING);
+            throw invalid(names.getRecordNumber(), Kind.WRONG_ENCODING.with());
         }
         if (TableStart.isInOneCell(names.toList())) {
-            throw new IOException(IN_ONE_CELL);
+            throw invalid(names.getRecordNumber(), Kind.IN_ONE_CELL.with());
         }
         for (int i = 0; i < position; i++) {
             CSVRecord above = rowsAhead.remove();
             // Sorting a sheet can move its header below some refunds.
             if (TableStart.mayBeData(above.toList())) {
-                throw new IOException("the column names are on line " + names.getRecordNumber() + ", but line "
-                        + above.getRecordNumber() + " looks like data; move it below the column names, or delete it");
+                throw Kind.DATA_ABOVE_HEADER.exception(names.getRecordNumber(), above.getRecordNumber());
             }
         }
         return rowsAhead.remove();
+    }
+
+    private static FileErrorException invalid(long line, FileError error) {
+        return new FileErrorException(List.of(error.at(line)));
+    }
+
+    /** People write "Payment ID" for {@code payment_id}. */
+    private static List<String> withUnderscores(List<String> names) {
+        return names.stream().map(name -> name.replace(' ', '_')).toList();
+    }
+
+    /** The name, as in {@link #header}, of the column in which this row {@linkplain CsvRow#mayBeCutOff may be cut off}; else empty. */
+    public String cutOffColumn(CsvRow row) {
+        int last = row.size() - 1;
+        return row.mayBeCutOff(last) && last < header.size() ? header.get(last) : "";
     }
 
     /** The cells of some of the rows that {@link #next} will return. Before its first call, these are the first rows below the header. */
@@ -158,7 +179,7 @@ public final class CsvFile implements Closeable {
         readAhead(2);
         CSVRecord row = rowsAhead.poll();
         if (row == null) {
-            String error = readError;
+            FileError error = readError;
             readError = null;
             return error == null ? null : new CsvRow(parser.getRecordNumber() + 1, List.of(), Map.of(), error, false);
         }
@@ -193,14 +214,19 @@ public final class CsvFile implements Closeable {
                     reader.lineEnded();
                     if (!row.stream().allMatch(String::isBlank)) {
                         rowsAhead.add(row);
+                    } else if (++emptyRows > MAX_EMPTY_ROWS) {
+                        isAtEnd = true;
+                        readError = Kind.TOO_MANY_EMPTY_LINES.with(MAX_EMPTY_ROWS);
                     }
                 }
             }
         } catch (UncheckedIOException unreadable) {
             isAtEnd = true;
-            readError = ""
-                    + Objects.requireNonNullElse(unreadable.getCause(), unreadable)
-                            .getMessage();
+            readError = switch (unreadable.getCause()) {
+                case CSVException _ -> Kind.STRAY_QUOTE.with();
+                case BoundedReader.LineTooLongException _ -> Kind.LINE_TOO_LONG.with(BoundedReader.MAX_LINE_LENGTH);
+                case null, default -> throw unreadable;
+            };
         }
     }
 
@@ -213,32 +239,28 @@ public final class CsvFile implements Closeable {
         return named;
     }
 
-    private @Nullable String rowError(List<String> cells) {
+    private @Nullable FileError rowError(List<String> cells) {
         if (cells.stream().anyMatch(this::swallowsRow)) {
-            return "a quoted field continues onto the next line, which looks like a separate row;"
-                    + " add the closing quote, or remove the line break";
+            return Kind.SWALLOWED_ROW.with();
         }
         if (!allowsUndecodable && cells.stream().anyMatch(TextFiles::isUndecodable)) {
-            return TextFiles.WRONG_ENCODING;
+            return Kind.WRONG_ENCODING.with();
         }
         // Rows may lack the header's empty last columns. But all must agree, because a row with one more cell may have
         // an unquoted 1,200.
         int expected = width == 0 ? Math.clamp(cells.size(), namedWidth(), header.size()) : width;
         if (cells.size() < expected && TableStart.isInOneCell(cells)) {
-            return IN_ONE_CELL;
+            return Kind.IN_ONE_CELL.with();
         }
         if (cells.size() != expected) {
-            return "the line has " + cells.size() + " columns, but the table has " + expected
-                    + (cells.size() < expected
-                            ? "; add the missing cells. If this is the last line, the file is truncated"
-                            : "; give every column a name, and put quotes around any field that contains the delimiter");
+            return (cells.size() < expected ? Kind.TOO_FEW_CELLS : Kind.TOO_MANY_CELLS).with(cells.size(), expected);
         }
         width = expected;
         for (int i = 0; i < cells.size(); i++) {
             if (!allowsUnnamedColumns
                     && header.get(i).isEmpty()
                     && !cells.get(i).isBlank()) {
-                return "column " + (i + 1) + " has a value but no name in the header; name it or remove it";
+                return Kind.UNNAMED_COLUMN.with(i + 1);
             }
         }
         return null;

@@ -1,5 +1,6 @@
 package dev.refundfence.csv;
 
+import dev.refundfence.core.Truncate;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -10,17 +11,19 @@ public final class CsvRow {
 
     private static final Pattern TOTALS_LABEL = Pattern.compile("(?i)(totals?|合計|總計):?");
 
+    private static final Pattern WHOLE_NUMBER = Pattern.compile("[-+]?\\d{1,18}");
+
     private final long number;
     private final List<String> cells;
     private final Map<String, String> fields;
-    private final @Nullable String error;
+    private final @Nullable FileError error;
     private final boolean endsWithoutLineBreak;
 
     CsvRow(
             long number,
             List<String> cells,
             Map<String, String> fields,
-            @Nullable String error,
+            @Nullable FileError error,
             boolean endsWithoutLineBreak) {
         this.endsWithoutLineBreak = endsWithoutLineBreak;
         this.cells = cells;
@@ -37,7 +40,7 @@ public final class CsvRow {
     /** Returns a cell by its position from 0, even if the row does not fit the header; empty beyond its end. */
     public String cell(int position) {
         if (cells.isEmpty()) {
-            throw new IllegalArgumentException(error);
+            requireWellFormed();
         }
         return position < cells.size() ? cells.get(position).strip() : "";
     }
@@ -62,16 +65,25 @@ public final class CsvRow {
         return cells;
     }
 
-    /** Why the row is malformed; null if it is not. */
+    /** The text of {@link #malformation}. */
     public @Nullable String error() {
+        return error == null ? null : error.text();
+    }
+
+    /** Why the row is malformed; null if it is not. */
+    public @Nullable FileError malformation() {
         return error;
+    }
+
+    private void requireWellFormed() {
+        if (error != null) {
+            throw new FileErrorException(List.of(error));
+        }
     }
 
     /** Returns the field; empty if the column is missing. */
     public String text(String name) {
-        if (error != null) {
-            throw new IllegalArgumentException(error);
-        }
+        requireWellFormed();
         return fields.getOrDefault(name, "");
     }
 
@@ -82,12 +94,10 @@ public final class CsvRow {
 
     /** Parses the field as an amount in minor units. */
     public long minorUnits(String name) {
-        try {
-            return Long.parseLong(text(name));
-        } catch (NumberFormatException invalid) {
-            throw new IllegalArgumentException(
-                    name + " must be a whole number of minor units (1500 for 15.00 EUR), but is '" + text(name) + "'",
-                    invalid);
+        String number = Numbers.plain(TextFiles.halfWidth(text(name)));
+        if (!WHOLE_NUMBER.matcher(number).matches()) {
+            throw FileError.Kind.INVALID_MINOR_UNITS.exception(name, "'" + Truncate.code(text(name)) + "'");
         }
+        return Long.parseLong(number);
     }
 }

@@ -8,13 +8,18 @@ public final class LineErrors {
 
     private static final int MAX_SHOWN = 20;
 
-    private final List<String> firstErrors = new ArrayList<>();
+    private final List<FileError> firstErrors = new ArrayList<>();
     private long count;
 
     /** Records an error. Its text should say which field is wrong and how to correct it. */
     public void add(long line, String error) {
+        add(line, List.of(FileError.Kind.OTHER.with(error)));
+    }
+
+    /** Records one invalid line. */
+    public void add(long line, List<FileError> errors) {
         if (count++ < MAX_SHOWN) {
-            firstErrors.add("line " + line + ": " + error);
+            errors.forEach(error -> firstErrors.add(error.at(line)));
         }
     }
 
@@ -22,7 +27,12 @@ public final class LineErrors {
         return count;
     }
 
+    /** The texts of {@link #first}. */
     public List<String> firstErrors() {
+        return firstErrors.stream().map(FileError::text).toList();
+    }
+
+    public List<FileError> first() {
         return List.copyOf(firstErrors);
     }
 }

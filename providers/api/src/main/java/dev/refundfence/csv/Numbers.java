@@ -12,13 +12,17 @@ public final class Numbers {
     private static final Pattern SPACED = Pattern.compile("-?[1-9]\\d{0,2}([\\h'’]\\d{3}){1,4}([.,]\\d{1,2})?");
     private static final Pattern DECIMAL_COMMA = Pattern.compile("-?\\d+,\\d{1,2}");
 
+    // As spreadsheets and accountants write a negative number: −45.00, (45.00) or 45.00-. But 45,- means 45.00.
+    private static final Pattern OTHER_MINUS = Pattern.compile("^(?:−(\\d.*)|\\((\\d.*)\\)|(\\d.*)(?<=\\d)-)\\z");
+
     private Numbers() {}
 
     /**
      * Rewrites a number with a decimal point and without thousands separators, where that needs no guess: {@code 1,200.00}, {@code
-     * 1.200,00} and {@code 1 200,00} become {@code 1200.00}. Any other text, such as {@code 1,200}, is returned as it is.
+     * 1.200,00} and {@code 1 200,00} become {@code 1200.00}, and {@code (5)} becomes {@code -5}. Any other text, such as {@code 1,200}, is returned as it is.
      */
-    public static String plain(String text) {
+    public static String plain(String written) {
+        String text = OTHER_MINUS.matcher(written).replaceFirst("-$1$2$3");
         String number = text;
         if (COMMAS_THEN_POINT.matcher(text).matches()) {
             number = text.replace(",", "");

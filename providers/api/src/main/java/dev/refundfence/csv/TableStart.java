@@ -54,6 +54,7 @@ final class TableStart {
         return filledCells(row) > MAX_CELLS_OF_TITLE && row.stream().anyMatch(TableStart::isValue);
     }
 
+    /** This happens when a spreadsheet that expects another delimiter opens and saves the file. */
     static boolean isInOneCell(List<String> row) {
         return row.size() == 1
                 && row.getFirst().chars().filter(c -> c == ',' || c == ';').count() > 1;

@@ -8,6 +8,7 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.text.Normalizer;
 import org.apache.commons.io.ByteOrderMark;
 import org.apache.commons.io.input.BOMInputStream;
 
@@ -49,5 +50,12 @@ public final class TextFiles {
     /** Whether the text has the decoder's replacement character or a NUL, as binary files and unmarked UTF-16 do. */
     public static boolean isUndecodable(String text) {
         return text.indexOf('\uFFFD') >= 0 || text.indexOf('\0') >= 0;
+    }
+
+    /** Replaces the full-width letters and digits that a Chinese or Japanese keyboard types. Returns a text such as 5² as it is, and not as 52. */
+    public static String halfWidth(String text) {
+        return text.codePoints().anyMatch(letter -> Character.getType(letter) == Character.OTHER_NUMBER)
+                ? text
+                : Normalizer.normalize(text, Normalizer.Form.NFKC);
     }
 }

@@ -11,8 +11,9 @@ import dev.refundfence.app.desk.page.CsvExports;
 import dev.refundfence.app.desk.page.CurrentUser;
 import dev.refundfence.app.desk.page.DeskProblem;
 import dev.refundfence.app.desk.page.DeskRequests;
+import dev.refundfence.app.desk.page.FileMessages;
 import dev.refundfence.app.desk.page.ListFilters;
-import dev.refundfence.app.desk.page.Message;
+import dev.refundfence.app.desk.page.Messages;
 import dev.refundfence.app.desk.page.Notice;
 import dev.refundfence.app.operator.CallerScoped;
 import dev.refundfence.app.settings.RefundsProperties;
@@ -178,10 +179,8 @@ public class BatchFileController {
         if (error != null) {
             return Notice.rejection(message("mapping." + error.word()));
         }
-        Message why = new Message(
-                Message.translatedSummary(rejected.code().word()),
-                Message.toSentence(String.valueOf(rejected.getMessage())));
-        return Notice.rejection(why.prefixedWith(message("batch_upload.rejected")));
+        return Notice.rejection(
+                Messages.joinSentences(message("batch_upload.rejected"), FileMessages.of(rejected.errors())));
     }
 
     private static ProblemException fileIsGone() {

@@ -12,7 +12,7 @@ import org.springframework.web.util.HtmlUtils;
 /** The messages of {@code desk/messages}, which has one bundle for each area of the desk. The static methods use the language of the current request. Thread-safe. */
 public final class Messages extends ResourceBundleMessageSource {
 
-    public static final List<String> BUNDLES = List.of("common", "refund", "batch", "forms", "report");
+    public static final List<String> BUNDLES = List.of("common", "refund", "batch", "file", "forms", "report");
     public static final Messages SOURCE = new Messages();
 
     private Messages() {

@@ -4,14 +4,18 @@ import static dev.refundfence.app.desk.page.Messages.message;
 
 import dev.refundfence.app.desk.page.CurrentUser;
 import dev.refundfence.app.desk.page.DeskRequests;
+import dev.refundfence.app.desk.page.FileMessages;
 import dev.refundfence.app.desk.page.Message;
 import dev.refundfence.app.desk.page.Notice;
 import dev.refundfence.app.desk.report.FindController;
 import dev.refundfence.app.operator.OperatorProblem;
 import dev.refundfence.app.settings.InstalledProviders;
+import dev.refundfence.app.settlement.RejectedFileException;
 import dev.refundfence.app.settlement.Settlements;
 import dev.refundfence.app.settlement.StatementText;
 import dev.refundfence.core.Truncate;
+import dev.refundfence.csv.FileError;
+import dev.refundfence.engine.settlement.DifferenceKind;
 import dev.refundfence.engine.settlement.SettlementFile;
 import dev.refundfence.engine.settlement.Statement;
 import dev.refundfence.engine.settlement.Statement.Count;
@@ -26,6 +30,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.MediaType;
@@ -77,6 +82,15 @@ public class ReconciliationController {
             kind = kind == null || kind.isEmpty() ? null : Truncate.code(kind);
         }
 
+        /** Null for the first rows of each kind, which is also what an unknown kind shows. */
+        @Nullable
+        DifferenceKind singleKind() {
+            return Stream.of(DifferenceKind.values())
+                    .filter(any -> any.word().equals(kind))
+                    .findFirst()
+                    .orElse(null);
+        }
+
         String link() {
             return STATEMENT_PATH + "?id=" + id + (since == null ? "" : "&since=" + CurrentUser.encode(since))
                     + (kind == null ? "" : "&kind=" + CurrentUser.encode(kind)) + (skip == null ? "" : "&skip=" + skip);
@@ -112,24 +126,23 @@ public class ReconciliationController {
                     + settlements
                             .upload(provider, bytes, new Settlements.UploadOptions(name, force, refunds), user.name())
                             .id();
-        } catch (ProblemException rejected) {
-            List<String> lines = rejected.detail()
-                    .lines()
-                    .map(String::strip)
-                    .filter(line -> !line.isEmpty())
-                    .toList();
-            Message why = new Message(
-                    Message.translatedSummary(rejected.code()),
-                    Message.toSentence(lines.getFirst().replaceFirst(":$", "")));
-            model.addAttribute(Notice.ATTRIBUTE, Notice.rejection(why))
+        } catch (RejectedFileException rejected) {
+            List<FileError> errors = rejected.errors();
+            // The invalid lines may be many, so they are listed below their number.
+            int inNotice = errors.getFirst().kind() == FileError.Kind.INVALID_LINES ? 1 : errors.size();
+            model.addAttribute(Notice.ATTRIBUTE, notImported(Message.of(FileMessages.of(errors.subList(0, inNotice)))))
                     .addAttribute(
                             "validationErrors",
-                            lines.stream().skip(1).map(Message::toSentence).toList())
-                    .addAttribute("provider", provider)
-                    .addAttribute("refunds", refunds)
-                    .addAttribute("doubtful", rejected.code().equals(OperatorProblem.FILE_SUSPICIOUS.word()));
-            return listFiles(user, model);
+                            errors.stream().skip(inNotice).map(FileMessages::of).toList())
+                    .addAttribute("doubtful", rejected.canBeForced());
+        } catch (ProblemException rejected) {
+            model.addAttribute(Notice.ATTRIBUTE, notImported(Message.of(rejected)));
         }
+        return listFiles(user, model.addAttribute("provider", provider).addAttribute("refunds", refunds));
+    }
+
+    private static Notice notImported(Message why) {
+        return Notice.rejection(why.prefixedWith(message("file.not_imported")));
     }
 
     @GetMapping(STATEMENT_PATH)
@@ -138,7 +151,7 @@ public class ReconciliationController {
         ModelMap model = new ModelMap();
         SettlementFile file = settlements.fileOrThrow(view.id());
         model.addAttribute("file", file).addAttribute("view", view).addAttribute("here", view.link());
-        if (file.state().equals(SettlementFile.DONE)) {
+        if (file.state() == SettlementFile.State.DONE) {
             Statement statement = settlements.statement(view.id(), view.since());
             model.addAttribute("statement", statement)
                     .addAttribute(
@@ -195,21 +208,21 @@ public class ReconciliationController {
     }
 
     private static List<DifferencesOfKind> sections(Statement statement, StatementParams view) {
-        boolean isSingleKind = view.kind() != null;
+        boolean isSingleKind = view.singleKind() != null;
         int skip = isSingleKind && view.skip() != null ? Math.max(0, view.skip()) : 0;
         List<DifferencesOfKind> sections = new ArrayList<>();
         for (Count count : statement.counts()) {
-            if (isSingleKind && !count.name().equals(view.kind())) {
+            if (isSingleKind && count.name() != view.singleKind()) {
                 continue;
             }
             List<Difference> rows = statement.differences().stream()
-                    .filter(difference -> difference.name().equals(count.name()))
+                    .filter(difference -> difference.name() == count.name())
                     .skip(skip)
                     .limit(isSingleKind ? SINGLE_KIND_PAGE_SIZE : OVERVIEW_ROWS_PER_KIND)
                     .toList();
             boolean hasMore = (long) skip + rows.size() < count.count() - count.notListed();
             StatementParams next = new StatementParams(
-                    view.id(), view.since(), count.name(), isSingleKind ? skip + rows.size() : null);
+                    view.id(), view.since(), count.name().word(), isSingleKind ? skip + rows.size() : null);
             sections.add(new DifferencesOfKind(count, rows, hasMore ? next.link() : null));
         }
         return sections;

@@ -1,5 +1,6 @@
 package dev.refundfence.app.operator.api;
 
+import dev.refundfence.app.settlement.RejectedFileException;
 import dev.refundfence.app.settlement.Settlements;
 import dev.refundfence.engine.settlement.SettlementFile;
 import dev.refundfence.engine.settlement.Statement;
@@ -72,9 +73,14 @@ class SettlementController {
             throws IOException {
         RequestReader.requireCsv(request);
         var options = new Settlements.UploadOptions(name, force, refunds);
-        SettlementFile file = settlements.upload(provider, request.getInputStream(), options, operator.getName());
-        return ResponseEntity.status(file.state().equals(SettlementFile.DONE) ? HttpStatus.OK : HttpStatus.ACCEPTED)
-                .body(file);
+        try {
+            SettlementFile file = settlements.upload(provider, request.getInputStream(), options, operator.getName());
+            return ResponseEntity.status(
+                            file.state() == SettlementFile.State.DONE ? HttpStatus.OK : HttpStatus.ACCEPTED)
+                    .body(file);
+        } catch (RejectedFileException rejected) {
+            throw rejected.toProblem();
+        }
     }
 
     /**

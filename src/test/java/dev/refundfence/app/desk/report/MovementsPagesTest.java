@@ -42,7 +42,7 @@ class MovementsPagesTest {
         Reports.dashboardRefund(store, dashboard, 3_000);
         assertEveryTotalIs("141.00");
         assertThat(vera.open("/desk/movements").text())
-                .contains("Our refunds €131.00 External refunds €30.00 Returned to us -€20.00");
+                .contains("Our refunds €131.00 External refunds €30.00 Returned or dismissed -€20.00");
         assertThat(vera.get("/desk/movements.csv").body())
                 .containsPattern(
                         ",refund,returned,-20.00,EUR,shop,pay-\\d+,pay-\\d+,refund-\\d+,,ledger,default,debit-pay-\\d+,pr-"

@@ -105,7 +105,9 @@ class DeskReconciliationIT {
             ann.logIn(STACK.operators().first()).open("/desk/reconciliation");
 
             assertThat(upload(ann, HEADER + line("re_excel", "\"-1,500\"")).text())
-                    .contains("Nothing was stored, because 1 of 1 lines are invalid.", "Line 2: gross is '-1,500'")
+                    .contains(
+                            "The file was not imported. 1 of 1 lines are invalid.",
+                            "Line 2: The amount '-1,500' in the column gross is ambiguous")
                     .doesNotContain("Import despite the warning");
             assertThat(upload(ann, HEADER + line("re_lines", "\"a\n\nb\"")).text())
                     .contains("1 of 1 lines are invalid");

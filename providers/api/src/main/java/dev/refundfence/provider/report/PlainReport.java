@@ -4,10 +4,12 @@ import dev.refundfence.core.Money;
 import dev.refundfence.csv.Columns;
 import dev.refundfence.csv.CsvFile;
 import dev.refundfence.csv.CsvRow;
+import dev.refundfence.csv.FileError;
+import dev.refundfence.csv.FileError.Kind;
+import dev.refundfence.csv.FileErrorException;
 import dev.refundfence.provider.SettlementLine;
 import dev.refundfence.provider.SettlementLine.Status;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Stream;
 
 /** Reads our own settlement format, to which operators convert the files of a provider whose own format we cannot parse. */
@@ -21,9 +23,11 @@ public final class PlainReport extends Report {
 
     private PlainReport(CsvFile csv, String account) {
         super(csv, account);
-        List<String> errors = COLUMNS.validate(csv.header());
+        List<FileError> errors = COLUMNS.findErrors(csv.header());
         if (!errors.isEmpty()) {
-            throw new IllegalArgumentException(String.join("; ", errors) + ". The header must be " + COLUMNS);
+            throw new FileErrorException(
+                    String.join("; ", COLUMNS.validate(csv.header())) + ". The header must be " + COLUMNS,
+                    errors.stream().map(error -> error.at(csv.headerLine())).toList());
         }
     }
 
@@ -33,7 +37,7 @@ public final class PlainReport extends Report {
                 row.number(),
                 row.optional("provider_key"),
                 ReportCells.id(row, "provider_refund_id"),
-                new Money(parseMinorUnits(row), row.text("currency").toUpperCase(Locale.ROOT)),
+                new Money(parseMinorUnits(row), ReportCells.currency(row, "currency")),
                 parseStatus(row));
     }
 
@@ -42,15 +46,15 @@ public final class PlainReport extends Report {
         return Stream.of(Status.SUCCEEDED, Status.FAILED, Status.RETURNED)
                 .filter(status -> status.word().equalsIgnoreCase(row.text("status")))
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("status must be succeeded, failed or returned"));
+                .orElseThrow(() -> Kind.INVALID_STATUS.exception());
     }
 
     private static long parseMinorUnits(CsvRow row) {
-        try {
-            return row.minorUnits("amount_minor");
-        } catch (IllegalArgumentException wrong) {
-            throw new IllegalArgumentException(wrong.getMessage() + ReportCells.SPREADSHEET_ADVICE, wrong);
+        long minor = row.minorUnits("amount_minor");
+        if (minor <= 0 || minor > Money.MAX_MINOR) {
+            throw ReportCells.invalid(row, "amount_minor", "from 1 to " + Money.MAX_MINOR);
         }
+        return minor;
     }
 
     public static final class Format extends ReportFormat {

@@ -4,17 +4,20 @@ import dev.refundfence.core.Truncate;
 import dev.refundfence.csv.Columns;
 import dev.refundfence.csv.CsvFile;
 import dev.refundfence.csv.CsvRow;
+import dev.refundfence.csv.FileError;
+import dev.refundfence.csv.FileError.Kind;
+import dev.refundfence.csv.FileErrorException;
 import dev.refundfence.csv.LineErrors;
 import dev.refundfence.provider.SettlementLine;
 import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,7 +36,7 @@ public abstract class Report {
     private final Map<String, Long> skippedByType = new TreeMap<>();
     private String accountInFile = "";
     private long rowCount;
-    private @Nullable String cutOffWarning;
+    private @Nullable FileError cutOffWarning;
     private @Nullable Instant earliestTime;
     private @Nullable Instant latestTime;
 
@@ -58,19 +61,27 @@ public abstract class Report {
     }
 
     /**
-     * Returns a warning if the file may be incomplete or for another account, or else null. Throws if the file is certainly incomplete.
+     * Why the file may be incomplete or for another account; empty if nothing suggests that. Throws if the file is certainly incomplete.
      * Call it after {@link #readAll}.
      */
+    public final List<FileError> warnings() {
+        String incomplete = incompletenessWarning();
+        boolean isOtherAccount =
+                !configuredAccount.isEmpty() && !accountInFile.isEmpty() && !accountInFile.equals(configuredAccount);
+        return Stream.of(
+                        isOtherAccount
+                                ? Kind.OTHER_ACCOUNT.with(
+                                        ReportCells.quoted(accountInFile), ReportCells.quoted(configuredAccount))
+                                : null,
+                        incomplete == null ? cutOffWarning : Kind.NO_CLOSING_ROW.with(incomplete))
+                .filter(Objects::nonNull)
+                .toList();
+    }
+
+    /** The {@link #warnings} in English; null if there are none. */
     public final @Nullable String warning() {
-        String incomplete = Optional.ofNullable(incompletenessWarning()).orElse(cutOffWarning);
-        if (configuredAccount.isEmpty() || accountInFile.isEmpty() || accountInFile.equals(configuredAccount)) {
-            return incomplete;
-        }
-        return Truncate.text(
-                "the file is for account " + ReportCells.quoted(accountInFile)
-                        + ", but this provider is configured for account " + ReportCells.quoted(configuredAccount)
-                        + (incomplete == null ? "" : "; also, " + incomplete),
-                MAX_MESSAGE_LENGTH);
+        String text = warnings().stream().map(FileError::text).collect(Collectors.joining("; also, "));
+        return text.isEmpty() ? null : Truncate.text(text, MAX_MESSAGE_LENGTH);
     }
 
     /**
@@ -111,7 +122,7 @@ public abstract class Report {
                     line = read(row);
                 }
             } catch (IllegalArgumentException invalid) {
-                errors.add(row.number(), Truncate.text("" + invalid.getMessage(), MAX_MESSAGE_LENGTH));
+                errors.add(row.number(), FileErrorException.errorsOf(invalid));
             }
             if (line != null) {
                 noteIfCutOff(row);
@@ -121,15 +132,10 @@ public abstract class Report {
         return errors;
     }
 
+    // Any other value that is cut off is invalid or matches none of our records, and so does not go unnoticed.
     private void noteIfCutOff(CsvRow row) {
-        int last = row.size() - 1;
-        if (row.mayBeCutOff(last) && last < csv.headerAsWritten().size()) {
-            String column = csv.headerAsWritten().get(last).toLowerCase(Locale.ROOT);
-            // Any other value that is cut off is invalid or matches none of our records, and so does not go unnoticed.
-            if (AMOUNT_COLUMNS.contains(column)) {
-                cutOffWarning = "the file ends without a line break, so " + column + " on line " + row.number()
-                        + " may be cut off";
-            }
+        if (AMOUNT_COLUMNS.contains(csv.cutOffColumn(row))) {
+            cutOffWarning = Kind.AMOUNT_CUT_OFF.with(csv.cutOffColumn(row), row.number());
         }
     }
 
@@ -156,9 +162,7 @@ public abstract class Report {
         if (accountInFile.isEmpty()) {
             accountInFile = account;
         } else if (!account.isEmpty() && !account.equals(accountInFile)) {
-            throw new IllegalArgumentException(
-                    "this row is for account " + ReportCells.quoted(account) + ", but earlier rows are for "
-                            + ReportCells.quoted(accountInFile) + "; download a report for a single account");
+            throw Kind.SEVERAL_ACCOUNTS.exception(ReportCells.quoted(account), ReportCells.quoted(accountInFile));
         }
     }
 
@@ -168,12 +172,13 @@ public abstract class Report {
      */
     protected final void requireColumns(Columns used, String fix) {
         csv.allowUndecodable();
-        List<String> errors = used.validate(csv.header().stream()
+        List<FileError> errors = used.findErrors(csv.header().stream()
                 .filter(name ->
                         used.required().contains(name) || used.optional().contains(name))
                 .toList());
         if (!errors.isEmpty()) {
-            throw new IllegalArgumentException(String.join("; ", errors) + ". " + fix);
+            throw new FileErrorException(Stream.concat(errors.stream(), Stream.of(Kind.REPORT_COLUMNS.with(fix)))
+                    .toList());
         }
     }
 }

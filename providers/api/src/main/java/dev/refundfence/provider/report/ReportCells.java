@@ -3,8 +3,11 @@ package dev.refundfence.provider.report;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.Truncate;
 import dev.refundfence.csv.CsvRow;
+import dev.refundfence.csv.FileError.Kind;
 import dev.refundfence.csv.Numbers;
+import dev.refundfence.csv.TextFiles;
 import java.math.BigDecimal;
+import java.text.DateFormatSymbols;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDateTime;
@@ -22,9 +25,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ReportCells {
 
-    static final String SPREADSHEET_ADVICE =
-            "; upload the original download, because saving it in a spreadsheet can change these values";
-
     private static final Pattern ID_PATTERN = Pattern.compile("\\p{Graph}{1,255}");
     // A spreadsheet turns an id of many digits into a number such as 8.5E+15, and loses the last digits.
     private static final Pattern SCIENTIFIC_NOTATION = Pattern.compile("\\d([.,]\\d+)?E\\+\\d+");
@@ -34,7 +34,9 @@ public final class ReportCells {
     private static final Pattern TIME = Pattern.compile(
             "(2\\d{3})[-/](\\d\\d?)[-/](\\d\\d?)[ T](\\d\\d?):(\\d\\d)(?::(\\d\\d)(?:\\.\\d+)?)?(?: ([-+]\\d{4}))?");
     private static final Pattern YEAR_LAST = Pattern.compile("(\\d\\d?)([./])(\\d\\d?)\\2(2\\d{3})( .*)");
-    private static final int MONTHS = 12;
+    private static final Pattern MONTH_NAME = Pattern.compile("(\\d\\d?)[- ](\\p{Alpha}{3})[- ](2\\d{3})( .*)");
+    private static final List<String> MONTHS =
+            List.of(DateFormatSymbols.getInstance(Locale.US).getShortMonths()).subList(0, 12);
     private static final int MAX_QUOTED_LENGTH = 40;
 
     private ReportCells() {}
@@ -42,10 +44,10 @@ public final class ReportCells {
     public static String id(CsvRow row, String column) {
         String text = row.text(column);
         if (SCIENTIFIC_NOTATION.matcher(text).matches()) {
-            throw invalid(row, column, "a complete ID, not scientific notation" + SPREADSHEET_ADVICE);
+            throw Kind.SHORTENED_ID.exception(column, quoted(text));
         }
         if (!ID_PATTERN.matcher(text).matches()) {
-            throw invalid(row, column, "an ID of 1 to 255 printable characters without spaces");
+            throw Kind.INVALID_ID.exception(column, quoted(text));
         }
         return text;
     }
@@ -77,11 +79,8 @@ public final class ReportCells {
         String number = Numbers.plain(row.text(column));
         BigDecimal major = isDecimal(number) ? new BigDecimal(number) : null;
         if (major == null || major.scale() > Math.max(2, Money.decimals(currency))) {
-            throw invalid(
-                    row,
-                    column,
-                    "formatted like " + BigDecimal.valueOf(1250).setScale(Money.decimals(currency))
-                            + SPREADSHEET_ADVICE);
+            throw Kind.INVALID_AMOUNT.exception(
+                    column, quoted(row.text(column)), BigDecimal.valueOf(1250).setScale(Money.decimals(currency)));
         }
         return toPositiveMoney(row, column, major.abs(), currency);
     }
@@ -89,7 +88,7 @@ public final class ReportCells {
     /** An amount in hundredths of the major unit, whatever the currency. */
     public static Money amountInHundredths(CsvRow row, String column, String currencyColumn) {
         if (!DIGITS_ONLY.matcher(row.text(column)).matches()) {
-            throw invalid(row, column, "digits only, like 1250 for 12.50" + SPREADSHEET_ADVICE);
+            throw invalid(row, column, "digits only, like 1250 for 12.50; upload the original download");
         }
         return toPositiveMoney(
                 row, column, new BigDecimal(row.text(column)).movePointLeft(2), currency(row, currencyColumn));
@@ -103,7 +102,7 @@ public final class ReportCells {
     public static Instant time(String name, String text, ZoneOffset offset) {
         Matcher time = TIME.matcher(withYearFirst(name, text));
         if (!time.matches()) {
-            throw new IllegalArgumentException(invalidTimeMessage(name, text));
+            throw Kind.INVALID_TIME.exception(name, quoted(text));
         }
         try {
             return LocalDateTime.of(
@@ -115,32 +114,31 @@ public final class ReportCells {
                             time.group(6) == null ? 0 : groupAsInt(time, 6))
                     .toInstant(time.group(7) == null ? offset : ZoneOffset.of(time.group(7)));
         } catch (DateTimeException noSuchTime) {
-            throw new IllegalArgumentException(invalidTimeMessage(name, text), noSuchTime);
+            throw Kind.INVALID_TIME.exception(name, quoted(text));
         }
     }
 
     /** With points, the day always comes first. With slashes, that depends on the country. */
     private static String withYearFirst(String name, String text) {
+        Matcher named = MONTH_NAME.matcher(text);
+        if (named.matches()) {
+            return named.group(3) + "-" + (MONTHS.indexOf(named.group(2)) + 1) + "-" + named.group(1) + named.group(4);
+        }
         Matcher date = YEAR_LAST.matcher(text);
         if (!date.matches()) {
             return text;
         }
         int first = groupAsInt(date, 1);
         int second = groupAsInt(date, 3);
-        boolean isDayFirst = date.group(2).equals(".") || first > MONTHS || first == second;
-        if (!isDayFirst && second <= MONTHS) {
-            throw new IllegalArgumentException(
-                    name + " is " + quoted(text) + ", in which either number may be the month" + SPREADSHEET_ADVICE);
+        boolean isDayFirst = date.group(2).equals(".") || first > MONTHS.size() || first == second;
+        if (!isDayFirst && second <= MONTHS.size()) {
+            throw Kind.AMBIGUOUS_DATE.exception(name, quoted(text));
         }
         return date.group(4) + "-" + (isDayFirst ? second + "-" + first : first + "-" + second) + date.group(5);
     }
 
-    private static String invalidTimeMessage(String name, String text) {
-        return name + " is " + quoted(text) + " but must look like 2026-12-23 09:26:31" + SPREADSHEET_ADVICE;
-    }
-
     public static IllegalArgumentException invalid(CsvRow row, String column, String rule) {
-        return new IllegalArgumentException(column + " is " + quoted(row.text(column)) + " but must be " + rule);
+        return Kind.INVALID_VALUE.exception(column, quoted(row.text(column)), rule);
     }
 
     public static String quoted(String text) {
@@ -155,10 +153,10 @@ public final class ReportCells {
         return new Money(minor.longValueExact(), currency);
     }
 
-    private static String currency(CsvRow row, String column) {
-        String code = row.text(column).toUpperCase(Locale.ROOT);
+    static String currency(CsvRow row, String column) {
+        String code = TextFiles.halfWidth(row.text(column)).toUpperCase(Locale.ROOT);
         if (!Money.isCurrency(code)) {
-            throw invalid(row, column, "an ISO 4217 code");
+            throw Kind.INVALID_CURRENCY.exception(column, quoted(row.text(column)));
         }
         return code;
     }

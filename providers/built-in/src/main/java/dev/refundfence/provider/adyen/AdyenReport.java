@@ -5,6 +5,7 @@ import static java.util.Map.entry;
 import dev.refundfence.csv.Columns;
 import dev.refundfence.csv.CsvFile;
 import dev.refundfence.csv.CsvRow;
+import dev.refundfence.csv.Numbers;
 import dev.refundfence.provider.SettlementLine;
 import dev.refundfence.provider.SettlementLine.Status;
 import dev.refundfence.provider.report.Report;
@@ -96,7 +97,7 @@ public final class AdyenReport extends Report {
     }
 
     private static SettlementLine parseLine(CsvRow row, Status status, String amount, Instant at) {
-        if (row.text(amount).startsWith("-")) {
+        if (Numbers.plain(row.text(amount)).startsWith("-")) {
             throw ReportCells.invalid(row, amount, "an amount without a sign");
         }
         String batch = String.join("", ReportCells.ids(row, "batch number"));

@@ -3,6 +3,7 @@ package dev.refundfence.provider.paypal;
 import dev.refundfence.csv.Columns;
 import dev.refundfence.csv.CsvFile;
 import dev.refundfence.csv.CsvRow;
+import dev.refundfence.csv.FileError.Kind;
 import dev.refundfence.provider.SettlementLine;
 import dev.refundfence.provider.SettlementLine.Status;
 import dev.refundfence.provider.report.Report;
@@ -44,8 +45,7 @@ public final class PayPalReport extends Report {
             case "SB" -> {
                 transactionCount++;
                 if (!hasSeenHeaderRow) {
-                    throw new IllegalArgumentException(
-                            "the CH row with the column names is missing above this row. Download the report again");
+                    throw Kind.MISPLACED_ROW.exception("the CH row with the column names is missing above this row");
                 }
                 return parseTransaction(row);
             }
@@ -58,7 +58,7 @@ public final class PayPalReport extends Report {
                 csv.useAsHeader(row);
                 requireColumns(COLUMNS, "Upload the settlement report (STL)");
                 if (csv.header().contains("transactional status")) {
-                    throw new IllegalArgumentException(
+                    throw Kind.REPORT_COLUMNS.exception(
                             "these are the columns of the transaction detail report (TRR); upload the settlement report (STL)");
                 }
                 hasSeenHeaderRow = true;
@@ -66,7 +66,7 @@ public final class PayPalReport extends Report {
             case "FF" -> footerRowCount = row.cell(1);
             case "FH", "SF", "SC", "RF", "RC" -> {}
             default ->
-                throw new IllegalArgumentException("the row type " + ReportCells.quoted(row.cell(0))
+                throw Kind.MISPLACED_ROW.exception("the row type " + ReportCells.quoted(row.cell(0))
                         + " is not expected at this point in the report");
         }
         return null;
@@ -109,12 +109,10 @@ public final class PayPalReport extends Report {
     @Override
     protected @Nullable String incompletenessWarning() {
         if (footerRowCount == null) {
-            throw new IllegalArgumentException(
-                    "the file is truncated: the final FF row is missing. Download the report again");
+            throw Kind.NO_FINAL_ROW.exception("FF");
         }
         if (!footerRowCount.matches("0*" + transactionCount)) {
-            throw new IllegalArgumentException("the final row counts " + ReportCells.quoted(footerRowCount)
-                    + " transactions, but the file has " + transactionCount + ". Download the report again");
+            throw Kind.WRONG_ROW_COUNT.exception(ReportCells.quoted(footerRowCount), transactionCount);
         }
         return null;
     }

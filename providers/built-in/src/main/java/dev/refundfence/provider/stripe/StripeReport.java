@@ -4,6 +4,7 @@ import dev.refundfence.core.Money;
 import dev.refundfence.csv.Columns;
 import dev.refundfence.csv.CsvFile;
 import dev.refundfence.csv.CsvRow;
+import dev.refundfence.csv.FileError.Kind;
 import dev.refundfence.csv.Numbers;
 import dev.refundfence.provider.SettlementLine;
 import dev.refundfence.provider.SettlementLine.Status;
@@ -87,9 +88,7 @@ public final class StripeReport extends Report {
         if (sum != null
                 && !total.isEmpty()
                 && (!ReportCells.isDecimal(total) || sum.compareTo(new BigDecimal(total)) != 0)) {
-            throw new IllegalArgumentException(
-                    "the gross total is " + ReportCells.quoted(total) + ", but the rows above add up to "
-                            + sum.toPlainString() + ": rows are missing or were changed. Download the report again");
+            throw Kind.WRONG_TOTAL.exception(ReportCells.quoted(total), sum.toPlainString());
         }
     }
 
@@ -101,7 +100,8 @@ public final class StripeReport extends Report {
             return null;
         }
         Money settled = ReportCells.decimalAmount(row, "gross", "currency");
-        if (row.text("gross").startsWith("-") != (status == Status.SUCCEEDED || status == Status.CHARGEBACK)) {
+        if (Numbers.plain(row.text("gross")).startsWith("-")
+                != (status == Status.SUCCEEDED || status == Status.CHARGEBACK)) {
             throw ReportCells.invalid(
                     row,
                     "gross",
