@@ -98,7 +98,7 @@ class DeskIT {
     void decision_is_not_saved_if_another_operator_decided_first() {
         scene.lowBalance("desk-both", AMOUNT);
         ann.open(scene.page("refund", "desk-both"));
-        assertThat(ann.text()).contains("Sends €15.00 to the customer", "Adds €15.00 back to the refundable balance");
+        assertThat(ann.text()).contains("Sends €15.00 to the customer", "€15.00 can be refunded again");
         decide(bob.open(scene.page("refund", "desk-both")), "Mark as failed", SAVE);
 
         assertThat(decide(ann, "Send the refund again", SAVE))
@@ -111,7 +111,7 @@ class DeskIT {
                 .doesNotContain("We sent");
         assertThat(ann.page.getByLabel("Evidence").inputValue()).isEqualTo("ticket 4711");
 
-        ann.open(scene.page("refund", "desk-both")).press("Approve: make €15.00 refundable again");
+        ann.open(scene.page("refund", "desk-both")).press("Approve: record €15.00 as not refunded");
         assertThat(scene.shop.state("desk-both")).isEqualTo("failed");
         assertThat(scene.moved("desk-both")).isEmpty();
 
@@ -144,7 +144,7 @@ class DeskIT {
         ann.open(scene.page("refund", "desk-stale"));
         decide(bob.unfold("Propose a different decision"), "Send the refund again", SAVE);
 
-        assertThat(ann.press("Approve: make €15.00 refundable again").text())
+        assertThat(ann.press("Approve: record €15.00 as not refunded").text())
                 .contains("Nothing was approved", "What changed", "Approve: send €15.00");
         assertThat(scene.shop.state("desk-stale")).isEqualTo("manual_review");
 

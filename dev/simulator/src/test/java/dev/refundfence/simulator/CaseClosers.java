@@ -68,9 +68,9 @@ final class CaseClosers {
         return switch (told.next()) {
             case DECIDE, DECIDE_LATER, RECORD_AS_REFUNDED, RECORD_AS_PAID_OUT -> answer(open, request, told);
             case SETTLE_PAYOUT, CONFIRM_OTHER_MONEY -> correctPayment(open);
-            case RESOLVE_CASE -> correctPayment(open) || answer(open, request, told);
+            case RESOLVE_CASE, DECIDE_AGAIN -> correctPayment(open) || answer(open, request, told);
             case ADD_FUNDS -> released.add(open) ? topUp(open) : answer(open, request, told);
-            case REFUND_ANEW, REFUND_AFTER_RETURN, REFUND_AFTER_DISPUTE, REFUND_DIFFERENCE ->
+            case REFUND_ANEW, REFUND_AFTER_RETURN, REFUND_AFTER_DISPUTE, REFUND_DIFFERENCE, REFUND_REST ->
                 isOwed(request, told)
                         ? operators.refundAnew(request, told.owed().minor())
                         : markHandled(request, told);

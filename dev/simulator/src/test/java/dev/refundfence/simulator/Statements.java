@@ -32,6 +32,7 @@ final class Statements {
             MoneyStatus.ENDED_AND_DISPUTED,
             MoneyStatus.MAYBE_PAID_OTHERWISE,
             MoneyStatus.REPLACED,
+            MoneyStatus.PARTLY_REPLACED,
             MoneyStatus.HANDLED,
             MoneyStatus.REFUNDED_ANEW);
 
@@ -141,14 +142,14 @@ final class Statements {
     private void requireOfferedStep(Request request, Situation told) {
         NextStep next = told.next();
         boolean isOffered = switch (next) {
-            case DECIDE, DECIDE_LATER, RECORD_AS_REFUNDED, RECORD_AS_PAID_OUT ->
+            case DECIDE, DECIDE_AGAIN, DECIDE_LATER, RECORD_AS_REFUNDED, RECORD_AS_PAID_OUT ->
                 told.decisions().stream().anyMatch(OfferedDecision::isAnswer);
             case SETTLE_PAYOUT, CONFIRM_OTHER_MONEY -> paymentOffers(request, Verb.CONFIRM);
             case RESOLVE_CASE -> paymentOffers(request, Verb.CONFIRM, Verb.DISMISS, Verb.ACCEPT);
             case CHECK_OTHER_MONEY, NOTHING_LEFT -> told.offers(Action.MARK_HANDLED) || request.isLine;
             case AWAIT_DISPUTE -> told.review().disputed() || told.cause() == null;
             // After a wrong currency, operators must enter the amount themselves.
-            case REFUND_ANEW, REFUND_AFTER_RETURN, REFUND_AFTER_DISPUTE, REFUND_DIFFERENCE ->
+            case REFUND_ANEW, REFUND_AFTER_RETURN, REFUND_AFTER_DISPUTE, REFUND_DIFFERENCE, REFUND_REST ->
                 (told.owed().minor() > 0 || request.inKronur)
                         && (told.review().disputed() || told.owed().minor() <= desk.refundable(request.payment()));
             case APPROVE_REFUND, APPROVE_DECISION -> told.review().proposal() != null;

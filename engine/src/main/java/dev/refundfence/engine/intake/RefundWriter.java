@@ -15,10 +15,10 @@ import dev.refundfence.engine.refund.LockedRefund;
 import dev.refundfence.engine.refund.Refund;
 import dev.refundfence.engine.refund.RefundDraft;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
+import dev.refundfence.engine.types.Debt;
 import dev.refundfence.engine.types.HoldReason;
 import dev.refundfence.engine.types.ProviderDirectory;
 import dev.refundfence.engine.types.Requester;
-import dev.refundfence.engine.types.UnpaidItem;
 import dev.refundfence.refund.IntakeResult;
 import dev.refundfence.refund.IntakeResult.Accepted;
 import dev.refundfence.refund.IntakeResult.AlreadyAccepted;
@@ -60,11 +60,11 @@ public record RefundWriter(
         }
 
         if (source instanceof RequestSource.Operator operator && operator.madeFrom() != null) {
-            UnpaidItem madeFrom = operator.madeFrom();
+            Debt madeFrom = operator.madeFrom();
             if (!UnpaidItems.tryToClose(payment, madeFrom, draft.row(), operator.name())) {
                 return TransactionResult.rollBack(RejectionMessages.itemHasLeftInbox());
             }
-            draft.setMadeFromKey(madeFrom.key().value());
+            draft.setMadeFromKey(madeFrom.item().key().value());
         } else {
             draft.setMadeFromKey(UnpaidItems.closePredecessor(payment, draft.row()));
         }

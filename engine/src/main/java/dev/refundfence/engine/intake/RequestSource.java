@@ -1,8 +1,8 @@
 package dev.refundfence.engine.intake;
 
 import dev.refundfence.engine.db.Tx;
+import dev.refundfence.engine.types.Debt;
 import dev.refundfence.engine.types.Requester;
-import dev.refundfence.engine.types.UnpaidItem;
 import org.jspecify.annotations.Nullable;
 
 /** Where a refund request comes from. This decides who approves the refund, and what starts its workflow. */
@@ -43,12 +43,12 @@ public sealed interface RequestSource
     /**
      * An operator, at the desk or through the operator API.
      *
-     * @param madeFrom the inbox item whose place the refund takes ({@link UnpaidItems}); null if there is none. A new refund is rejected if
+     * @param madeFrom what the refund takes over from the inbox ({@link UnpaidItems}); null if there is none. A new refund is rejected if
      *     the item has left the inbox
      * @param alwaysNeedsApproval whether the refund waits for a second operator even within the {@link SingleOperatorLimits}, because the
      *     first was told that it would
      */
-    record Operator(String name, @Nullable UnpaidItem madeFrom, boolean alwaysNeedsApproval) implements RequestSource {
+    record Operator(String name, @Nullable Debt madeFrom, boolean alwaysNeedsApproval) implements RequestSource {
         @Override
         public Requester requester() {
             return new Requester.Operator(name);

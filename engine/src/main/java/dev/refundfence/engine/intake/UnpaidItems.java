@@ -18,6 +18,7 @@ import dev.refundfence.engine.refund.Jobs;
 import dev.refundfence.engine.refund.Refund;
 import dev.refundfence.engine.refund.UnclaimedRefund;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
+import dev.refundfence.engine.types.Debt;
 import dev.refundfence.engine.types.UnpaidItem;
 import dev.refundfence.engine.types.WaitsFor;
 import java.util.List;
@@ -126,26 +127,33 @@ public final class UnpaidItems {
 
     /**
      * Removes the item from which an operator makes this new refund, and writes the audit log. A rejected request's key gets a tombstone,
-     * so that the caller's retry cannot pay the customer as well.
+     * so that the caller's retry cannot pay the customer as well. For a {@link Debt.Part part}, this only checks that the item is listed.
      *
      * @return false if the inbox has no such item about this payment, for example because a colleague has just refunded it
      */
-    static boolean tryToClose(LockedPayment payment, UnpaidItem item, Refund refund, String operator) {
+    static boolean tryToClose(LockedPayment payment, Debt debt, Refund refund, String operator) {
+        UnpaidItem item = debt.item();
         Tx tx = payment.tx;
         var key = new RefundKey(new Caller(refund.caller()), item.key());
         String reason = "refunded as " + refund.operationKey();
         Refund unpaid = item instanceof UnpaidItem.OfKey ? Jobs.find(tx, key) : null;
+        boolean isPart = debt instanceof Debt.Part;
         if (unpaid != null) {
+            if (isPart) {
+                return unpaid.paymentId().equals(refund.paymentId())
+                        && Stream.ofNullable(unpaid.waitsFor()).anyMatch(WaitsFor.followUps()::contains);
+            }
             if (!unpaid.paymentId().equals(refund.paymentId()) || !UnclaimedRefund.markHandled(tx, unpaid.id())) {
                 return false;
             }
-            OperatorActions.record(tx, new Action(operator, Kind.HANDLE_RETURN, unpaid.actionTarget(), null, reason));
+            OperatorActions.record(
+                    tx, new Action(operator, Kind.HANDLE_RETURN, unpaid.actionTarget(), refund.operationKey(), reason));
             return true;
         }
         RejectedRequest request = RejectedRequests.find(Scope.ALL, tx, key.caller(), item);
         return request != null
                 && refund.paymentId().equals(request.registeredPaymentId())
-                && RejectedRequests.tryToDismiss(tx, request, operator, reason);
+                && (isPart || RejectedRequests.tryToDismiss(tx, request, operator, reason));
     }
 
     private static List<String> idsOf(LockedPayment payment) {

@@ -4,12 +4,15 @@ import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.db.Tx;
+import dev.refundfence.engine.schema.tables.RefundJobs;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
+import java.math.BigDecimal;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.jooq.Condition;
+import org.jooq.Field;
 import org.jooq.Record;
 import org.jooq.UpdateSetFirstStep;
 import org.jooq.impl.DSL;
@@ -19,6 +22,18 @@ import org.jspecify.annotations.Nullable;
 public final class Jobs {
 
     private Jobs() {}
+
+    /** The sum of the refunds that were made from the inbox item with this key, whatever has become of them. */
+    public static Field<Long> madeFromMinor(Field<String> caller, Field<String> paymentId, Field<String> operationKey) {
+        RefundJobs part = REFUND_JOBS.as("part");
+        return DSL.field(DSL.select(DSL.coalesce(DSL.sum(part.AMOUNT_MINOR), BigDecimal.ZERO))
+                        .from(part.forceIndex("ix_refund_jobs_payment"))
+                        .where(
+                                part.CALLER.eq(caller),
+                                part.PAYMENT_ID.eq(paymentId),
+                                part.MADE_FROM_KEY.eq(operationKey)))
+                .coerce(Long.class);
+    }
 
     public static Condition hasKey(RefundKey key) {
         return REFUND_JOBS

@@ -139,9 +139,14 @@ public record UnclaimedRefund(LockedRefund refund, String actor, String reason) 
         close(TransitionCause.CONFIRM_SUCCEEDED);
     }
 
-    /** Finishes the refund as unpaid. If the refund had succeeded, it is no longer recorded as paid. */
-    public void confirmNothingMoved() {
+    /**
+     * Finishes the refund as unpaid. If the refund had succeeded, it is no longer recorded as paid.
+     *
+     * @param seenMinor the external money that it has seen, without any that was meant to pay it. A bounced payout of 45.00 must not hide a later dashboard refund
+     */
+    public void confirmNothingMoved(long seenMinor) {
         RefundJobsRecord row = refund.row;
+        row.setSeenMinor(seenMinor);
         if (row.getMovedMinor() != null) {
             Outflows.clearPayoutMarkOfRefund(refund.tx, refund.row());
             row.setProviderRefundId(null);

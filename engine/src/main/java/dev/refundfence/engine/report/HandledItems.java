@@ -9,6 +9,7 @@ import dev.refundfence.engine.books.LockedPayment;
 import dev.refundfence.engine.db.OperatorActions.Kind;
 import dev.refundfence.engine.db.Tx;
 import dev.refundfence.engine.intake.UnpaidItems;
+import dev.refundfence.engine.refund.Jobs;
 import dev.refundfence.engine.refund.UnclaimedRefund;
 import dev.refundfence.refund.RefundState;
 import org.jooq.Condition;
@@ -58,17 +59,19 @@ public final class HandledItems {
                         RefundState.FAILED, RefundState.RETURNED, RefundState.CANCELLED, RefundState.PAID_ANOTHER_WAY))
                 .and(IS_CLOSED_BY_OPERATOR.or(IS_HANDLED_WITH_ITS_BATCH))
                 .andNot(IS_WAIVED)
+                .and(REFUND_JOBS.AMOUNT_MINOR.gt(
+                        Jobs.madeFromMinor(REFUND_JOBS.CALLER, REFUND_JOBS.PAYMENT_ID, REFUND_JOBS.OPERATION_KEY)))
                 .fetch()
                 .stream()
-                .filter(item -> !isReplacedInFull(tx, ofPayment, item.value2(), item.value3()))
+                .filter(item -> !hasSuccessor(tx, ofPayment, item.value2(), item.value3()))
                 .forEach(item -> UnclaimedRefund.reopen(tx, item.value1()));
     }
 
-    private static boolean isReplacedInFull(Tx tx, Condition ofPayment, String key, long amountMinor) {
+    private static boolean hasSuccessor(Tx tx, Condition ofPayment, String key, long amountMinor) {
         return tx.fetchExists(
                 REFUND_JOBS.forceIndex("ix_refund_jobs_payment"),
                 ofPayment,
                 REFUND_JOBS.AMOUNT_MINOR.ge(amountMinor),
-                REFUND_JOBS.MADE_FROM_KEY.eq(key).or(REFUND_JOBS.OPERATION_KEY.eq(UnpaidItems.successorOf(key))));
+                REFUND_JOBS.OPERATION_KEY.eq(UnpaidItems.successorOf(key)));
     }
 }

@@ -272,4 +272,15 @@ public record RefundQueries(Transactions transactions) {
                 .fetchInto(RefundDetails.ResolutionRow.class)
                 .reversed();
     }
+
+    /** The sum of the refunds that were made from this payment's inbox item, whatever has become of them. */
+    public long madeFromMinor(Scope scope, RefundKey item, String paymentId) {
+        String caller = item.caller().value();
+        return !scope.includes(caller)
+                ? 0
+                : transactions.read(tx -> tx.fetchValue(Jobs.madeFromMinor(
+                        DSL.val(caller),
+                        DSL.val(paymentId),
+                        DSL.val(item.operationKey().value()))));
+    }
 }

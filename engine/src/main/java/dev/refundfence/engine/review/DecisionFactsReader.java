@@ -40,6 +40,7 @@ import dev.refundfence.engine.types.HoldReason;
 import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.ProposalStatus;
 import dev.refundfence.engine.types.Resolution;
+import dev.refundfence.engine.types.TransitionCause;
 import dev.refundfence.provider.ProviderContract;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -272,6 +273,7 @@ final class DecisionFactsReader {
                 related.latestApplied(row, Resolution.ALREADY_PAID)
                         .map(ReviewResolutionsRecord::getSeenMinor)
                         .orElse(0L),
+                TransitionCause.MANUAL_PAYOUT.word().equals(row.failureCode()),
                 toApproval(row, related));
     }
 

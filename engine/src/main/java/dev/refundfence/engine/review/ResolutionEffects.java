@@ -195,7 +195,9 @@ record ResolutionEffects(
                     }
                     saveOutflowInDecidedState(outflow, OutflowState.REVERSED);
                 }
-                decided.confirmNothingMoved();
+                decided.confirmNothingMoved(Math.min(
+                        rules.facts().seenBeforeAlreadyPaidMinor(),
+                        rules.facts().externalMoney().minor()));
             }
             case PAID_ANOTHER_WAY -> {
                 saveOutflowInDecidedState(lockOrAddTransfer(), OutflowState.CONFIRMED);

@@ -16,6 +16,7 @@ import dev.refundfence.engine.db.PageCursor;
 import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.db.Tx;
+import dev.refundfence.engine.refund.Jobs;
 import dev.refundfence.engine.refund.WaitingRefunds;
 import dev.refundfence.engine.review.Orphans.Orphan;
 import dev.refundfence.engine.review.rules.Subject;
@@ -252,7 +253,16 @@ public final class Reviews {
                 .otherwise(REFUND_JOBS.WAITS_FOR.coerce(String.class));
         Field<Long> proposal = DSL.when(inReview, waitingProposalId())
                 .when(REFUND_JOBS.WAITS_FOR.eq(new WaitsFor.Held(HoldReason.APPROVAL)), SEND_PROPOSAL_ID);
-        return all.unionAll(selectOpenReview(reason, REFUND_JOBS.AMOUNT_MINOR, REFUND_JOBS.WAITING_SINCE, proposal)
+        // A refund that was made from a part of an item is listed by itself if it fails, so the item must not count
+        // that part too.
+        Field<Long> rest = REFUND_JOBS.AMOUNT_MINOR.minus(
+                Jobs.madeFromMinor(REFUND_JOBS.CALLER, REFUND_JOBS.PAYMENT_ID, REFUND_JOBS.OPERATION_KEY));
+        Field<Long> amount = DSL.coalesce(
+                DSL.when(
+                        REFUND_JOBS.WAITS_FOR.in(WaitsFor.followUps()),
+                        DSL.nullif(DSL.greatest(rest, DSL.inline(0L)), DSL.inline(0L))),
+                REFUND_JOBS.AMOUNT_MINOR);
+        return all.unionAll(selectOpenReview(reason, amount, REFUND_JOBS.WAITING_SINCE, proposal)
                         .from(WaitingRefunds.joinRefunds(refunds)
                                 .straightJoin(PAYMENTS)
                                 .on(matchesPaymentKey(REFUND_JOBS.CALLER, REFUND_JOBS.PAYMENT_ID)))

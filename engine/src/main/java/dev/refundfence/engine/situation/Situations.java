@@ -1,21 +1,14 @@
 package dev.refundfence.engine.situation;
 
 import static dev.refundfence.engine.schema.Tables.BATCHES;
-import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
-import dev.refundfence.core.Caller;
 import dev.refundfence.core.Money;
-import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.books.Payments.StoredPayment;
-import dev.refundfence.engine.books.rules.CompleteBooks;
-import dev.refundfence.engine.books.rules.Outflow;
-import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.db.RecoveryMode;
 import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.db.Tx;
-import dev.refundfence.engine.intake.UnpaidItems;
 import dev.refundfence.engine.refund.DataLossReview;
 import dev.refundfence.engine.refund.Refund;
 import dev.refundfence.engine.refund.RefundHistory;
@@ -41,9 +34,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jooq.Condition;
-import org.jooq.Field;
-import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /** Reads refunds' {@link Situation}s. The number of SQL statements does not depend on the number of refunds. */
@@ -62,7 +52,7 @@ public record Situations(Transactions transactions, ReviewStates reviewStates) {
             List<Refund> refunds =
                     found.stream().map(shown -> shown.history().row()).toList();
             Map<Long, BatchesRecord> batches = readBatches(tx, refunds);
-            Map<RefundKey, Long> madeFrom = readNewestMadeFrom(tx, refunds);
+            Replacements replacements = Replacements.read(tx, refunds);
             // Read only where it can change a status, to save a statement.
             Instant dataLossAt = found.stream()
                             .anyMatch(shown -> shown.history().pauseReason() != null
@@ -75,8 +65,7 @@ public record Situations(Transactions transactions, ReviewStates reviewStates) {
                 Refund refund = shown.history().row();
                 situations.put(
                         refund.key(),
-                        Situation.of(
-                                toFacts(shown, batches.get(refund.batchId()), madeFrom.get(refund.key()), dataLossAt)));
+                        Situation.of(toFacts(shown, batches.get(refund.batchId()), replacements, dataLossAt)));
             }
             return situations;
         });
@@ -92,33 +81,10 @@ public record Situations(Transactions transactions, ReviewStates reviewStates) {
                 : tx.selectFrom(BATCHES).where(BATCHES.ID.in(ids)).fetchMap(BATCHES.ID);
     }
 
-    /** For each refund that ended unpaid, the ID of the newest refund that was made from its inbox item. */
-    private static Map<RefundKey, Long> readNewestMadeFrom(Tx tx, List<Refund> refunds) {
-        List<Condition> madeFrom = refunds.stream()
-                .filter(refund -> refund.state().isClosed()
-                        && refund.state() != RefundState.SUCCEEDED
-                        && refund.waitsFor() == null)
-                .map(refund -> DSL.and(
-                        REFUND_JOBS.CALLER.eq(refund.caller()),
-                        REFUND_JOBS.PAYMENT_ID.eq(refund.paymentId()),
-                        REFUND_JOBS.MADE_FROM_KEY.eq(refund.operationKey())))
-                .toList();
-        Field<Long> newest = DSL.max(REFUND_JOBS.ID);
-        return madeFrom.isEmpty()
-                ? Map.of()
-                : tx.select(REFUND_JOBS.CALLER, REFUND_JOBS.MADE_FROM_KEY, newest)
-                        .from(REFUND_JOBS.forceIndex("ix_refund_jobs_payment"))
-                        .where(DSL.or(madeFrom))
-                        .groupBy(REFUND_JOBS.CALLER, REFUND_JOBS.MADE_FROM_KEY)
-                        .fetchMap(
-                                row -> new RefundKey(new Caller(row.value1()), new OperationKey(row.value2())),
-                                row -> row.get(newest));
-    }
-
     private static SituationFacts toFacts(
             ReviewStates.Shown shown,
             @Nullable BatchesRecord batch,
-            @Nullable Long madeFromIt,
+            Replacements replacements,
             @Nullable Instant dataLossAt) {
         RefundHistory history = shown.history();
         Refund refund = history.row();
@@ -136,7 +102,7 @@ public record Situations(Transactions transactions, ReviewStates reviewStates) {
                         StoredPayment.of(shown.payment()).refundableMinor(),
                         shown.payment().getCurrency()),
                 refund.state().isClosed() ? shown.facts().unexplainedMinorSince(unpaidSince(refund)) : 0,
-                replacement(shown.facts().books(), refund, madeFromIt),
+                replacements.of(refund, shown.facts().books()),
                 newest != null && newest.status() == ProposalStatus.WAITING ? newest.id() : null,
                 shown.state());
     }
@@ -197,28 +163,5 @@ public record Situations(Transactions transactions, ReviewStates reviewStates) {
     private static boolean isHandledWith(BatchesRecord batch, Refund refund) {
         return batch.getHandledUntil() != null
                 && !batch.getHandledUntil().isBefore(Objects.requireNonNull(refund.closedAt()));
-    }
-
-    /** A batch's refund has no inbox item, so only its key shows that a later file has retried it. */
-    private static SituationFacts.@Nullable Replacement replacement(
-            CompleteBooks books, Refund refund, @Nullable Long madeFromIt) {
-        String successor = UnpaidItems.successorOf(refund.operationKey());
-        return books.refunds().stream()
-                .filter(other -> refund.state().isClosed() && refund.state() != RefundState.SUCCEEDED)
-                .filter(other -> madeFromIt != null
-                        ? other.id() == madeFromIt
-                        : refund.batchId() != null
-                                && other.operationKey().equals(successor)
-                                && other.amountMinor() >= refund.amountMinor())
-                .findAny()
-                .map(other -> new SituationFacts.Replacement(other.operationKey(), paidBy(books, other)))
-                .orElse(null);
-    }
-
-    private static @Nullable Money paidBy(CompleteBooks books, PaymentBooks.Refund refund) {
-        PaymentBooks.RecordedPayout payout = refund.recordedPayout();
-        boolean isInDoubt = books.closedRefundMismatch(refund) != null
-                || books.unreversedOutflowsOf(refund).stream().anyMatch(Outflow::mayHaveBeenReturned);
-        return payout == null || refund.state() != RefundState.SUCCEEDED || isInDoubt ? null : payout.moved();
     }
 }

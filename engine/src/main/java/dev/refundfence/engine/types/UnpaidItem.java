@@ -5,12 +5,14 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Identifies one of a caller's inbox items about a customer who was not paid. Immutable. */
-public sealed interface UnpaidItem {
+public sealed interface UnpaidItem extends Debt {
 
     OperationKey key();
 
-    /** The form for links and checkboxes, which {@link #parse} reads. */
-    String text();
+    @Override
+    default UnpaidItem item() {
+        return this;
+    }
 
     /** The refund under this key, which ended unpaid, or else the rejected request with this key. */
     record OfKey(OperationKey key) implements UnpaidItem {

@@ -16,15 +16,18 @@ import dev.refundfence.engine.report.RefundDetails;
 import dev.refundfence.engine.report.Rejections;
 import dev.refundfence.engine.report.WorkList;
 import dev.refundfence.engine.review.ProposalDetails;
+import dev.refundfence.engine.review.Resolutions.DecisionMode;
 import dev.refundfence.engine.review.ReviewFixture;
 import dev.refundfence.engine.review.Reviews.OpenReview;
 import dev.refundfence.engine.review.rules.Proposal;
+import dev.refundfence.engine.review.rules.ReviewState;
 import dev.refundfence.engine.situation.rules.Action;
 import dev.refundfence.engine.situation.rules.InboxCause;
 import dev.refundfence.engine.situation.rules.MoneyStatus;
 import dev.refundfence.engine.situation.rules.NextStep;
 import dev.refundfence.engine.situation.rules.OfferedDecision;
 import dev.refundfence.engine.situation.rules.Situation;
+import dev.refundfence.engine.types.Debt;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.engine.types.UnpaidItem;
 import dev.refundfence.provider.ProviderOutcome;
@@ -114,6 +117,70 @@ class SituationsTest {
         desk.apply(desk.proposal(job, Resolution.CONFIRM_NOTHING_MOVED));
 
         assertOffersNoPayment(job);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"fail, pay", "pay, fail", "pay"})
+    void money_after_a_bounced_payout_lowers_the_difference(String steps) {
+        long job = returned();
+        String payment = desk.paymentOf(job);
+        desk.apply(desk.proposal(job, Resolution.PAID_ANOTHER_WAY));
+        desk.apply(desk.proposal(
+                payment,
+                Resolution.DISMISS_OUTFLOW,
+                ProposalDetails.ofOutflow(
+                        store.reviewState(job).outflows().getLast().id())));
+        assertThat(store.situation(job))
+                .extracting(Situation::status, Situation::next)
+                .containsExactly(MoneyStatus.UNPAID_AFTER_ALL, NextStep.DECIDE_AGAIN);
+
+        for (String step : steps.split(", ", -1)) {
+            if (step.equals("pay")) {
+                desk.outside(payment, 600, true);
+            } else {
+                desk.apply(desk.proposal(job, Resolution.CONFIRM_NOTHING_MOVED));
+            }
+        }
+        assertThat(store.situation(job).status()).isEqualTo(MoneyStatus.MAYBE_PAID_OTHERWISE);
+        assertOffersNoPayment(job);
+        desk.apply(desk.proposal(job, Resolution.ALREADY_PAID));
+
+        assertThat(store.situation(job).owed()).isEqualTo(new Money(900, "EUR"));
+    }
+
+    @Test
+    void part_that_comes_back_is_listed_once() {
+        long job = returned();
+        long part = paid(madeFrom(
+                job, new Debt.Part(new UnpaidItem.OfKey(store.rows.key(job).operationKey())), 600));
+        List<Object> rest =
+                List.of(MoneyStatus.PARTLY_REPLACED, NextStep.REFUND_REST, new Money(900, "EUR"), List.of());
+        assertThat(store.situation(job))
+                .extracting(Situation::status, Situation::next, Situation::owed, Situation::decisions)
+                .isEqualTo(rest);
+
+        store.returned(part);
+        assertThat(inbox())
+                .extracting(OpenReview::id, OpenReview::amountMinor)
+                .containsExactly(tuple(job, 900L), tuple(part, 600L));
+
+        paid(madeFrom(job, new UnpaidItem.OfKey(store.rows.key(part).operationKey()), 600));
+        assertThat(store.situation(job))
+                .extracting(Situation::status, Situation::next, Situation::owed, Situation::decisions)
+                .isEqualTo(rest);
+    }
+
+    @Test
+    void customer_is_told_the_sum_of_the_parts() {
+        long job = returned();
+        paid(madeFrom(
+                job, new Debt.Part(new UnpaidItem.OfKey(store.rows.key(job).operationKey())), 600));
+        paid(madeFrom(job, new UnpaidItem.OfKey(store.rows.key(job).operationKey()), 900));
+
+        assertThat(store.situation(job))
+                .extracting(Situation::status, Situation::amount)
+                .containsExactly(MoneyStatus.REFUNDED_ANEW, new Money(1_500, "EUR"));
+        assertThat(inbox()).isEmpty();
     }
 
     @Test
@@ -359,6 +426,18 @@ class SituationsTest {
     private void dismissOtherMoney(long job) {
         long outflow = store.reviewState(job).external().outflows().getFirst().id();
         desk.apply(desk.proposal(desk.paymentOf(job), Resolution.DISMISS_OUTFLOW, ProposalDetails.ofOutflow(outflow)));
+    }
+
+    /** An operator's approved refund of this refund's payment. */
+    private long madeFrom(long job, Debt item, long minor) {
+        ValidRefundRequest request = StoreFixture.request(desk.paymentOf(job), minor);
+        long made = ((IntakeResult.Accepted)
+                        store.refundIntake.accept(request, new RequestSource.Operator("ann", item, true)))
+                .refund()
+                .jobId();
+        ReviewState held = store.reviewState(made);
+        store.resolutions.approve(Scope.ALL, held.proposal(), held.effect(), "bob", DecisionMode.SINGLE);
+        return made;
     }
 
     private long returned() {

@@ -102,7 +102,7 @@ public final class Labels {
         return switch (status) {
             case SCHEDULED, DELAYED, AWAITING_CAPTURE, PENDING, OUTCOME_UNKNOWN -> "busy";
             case REFUNDED, REFUNDED_EARLIER, REFUNDED_ANEW, TRANSFERRED, ALREADY_PAID -> "good";
-            case MAYBE_PAID_TWICE, FAILED, RETURNED -> "bad";
+            case MAYBE_PAID_TWICE, UNPAID_AFTER_ALL, FAILED, RETURNED -> "bad";
             case CANCELLING, CANCELLED, REPLACED, HANDLED -> "";
             default -> "warn";
         };

@@ -9,6 +9,7 @@ import dev.refundfence.engine.intake.RejectedRequests.RejectedRequest;
 import dev.refundfence.engine.report.RefundQueries;
 import dev.refundfence.engine.situation.Situations;
 import dev.refundfence.engine.situation.rules.Situation;
+import dev.refundfence.engine.types.Debt;
 import dev.refundfence.engine.types.UnpaidItem;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -32,23 +33,36 @@ final class ItemsToRefund {
      *     the item has no amount in the payment's currency
      * @param cancelsRequest whether such a refund also cancels the caller's request
      */
-    record Item(UnpaidItem id, long owedMinor, boolean cancelsRequest) {}
+    record Item(UnpaidItem id, long owedMinor, boolean cancelsRequest) {
+
+        /** What a refund of this amount is made from; null for a part of a conflict, whose key belongs to another refund. */
+        @Nullable
+        Debt takenOverBy(long minor) {
+            if (minor >= owedMinor) {
+                return id;
+            }
+            return id instanceof UnpaidItem.OfKey ofKey ? new Debt.Part(ofKey) : null;
+        }
+    }
 
     /** Null unless {@code text} is the {@link UnpaidItem#text} of an item that is in the inbox, and is about this payment. */
     @Nullable
     Item find(Scope scope, StoredPayment payment, String text) {
-        UnpaidItem id = UnpaidItem.parse(text).orElse(null);
+        UnpaidItem id = Debt.parse(text).map(Debt::item).orElse(null);
         if (id == null) {
             return null;
         }
         String paymentId = payment.payment().paymentId();
-        RejectedRequest request = rejected.find(scope, payment.payment().caller(), id);
+        var key = new RefundKey(payment.payment().caller(), id.key());
+        RejectedRequest request = rejected.find(scope, key.caller(), id);
         if (request != null) {
+            boolean ownsKey = id instanceof UnpaidItem.OfKey;
+            long partsMinor = ownsKey ? refunds.madeFromMinor(scope, key, paymentId) : 0;
             return paymentId.equals(request.registeredPaymentId())
-                    ? new Item(id, owedMinor(payment, request.amount()), id instanceof UnpaidItem.OfKey)
+                    ? new Item(id, owedMinor(payment, request.amount(), partsMinor), ownsKey)
                     : null;
         }
-        var key = new RefundKey(payment.payment().caller(), id.key());
+
         RefundQueries.RefundWithExtras unpaid = id instanceof UnpaidItem.OfKey ? refunds.find(scope, key) : null;
         Situation situation =
                 unpaid != null && unpaid.refund().paymentId().equals(paymentId) ? situations.find(scope, key) : null;
@@ -57,10 +71,10 @@ final class ItemsToRefund {
                 : null;
     }
 
-    private static long owedMinor(StoredPayment payment, @Nullable Money amount) {
+    private static long owedMinor(StoredPayment payment, @Nullable Money amount, long partsMinor) {
         return amount != null
                         && amount.currency().equals(payment.payment().captured().currency())
-                ? Math.min(amount.minor(), payment.refundableMinor())
+                ? Math.clamp(amount.minor() - partsMinor, 0, payment.refundableMinor())
                 : 0;
     }
 }

@@ -20,7 +20,7 @@ import dev.refundfence.engine.intake.RequestSource;
 import dev.refundfence.engine.report.RefundFilter;
 import dev.refundfence.engine.report.RefundQueries;
 import dev.refundfence.engine.report.RefundSearch;
-import dev.refundfence.engine.types.UnpaidItem;
+import dev.refundfence.engine.types.Debt;
 import dev.refundfence.http.ProblemException;
 import java.util.Objects;
 import java.util.Optional;
@@ -115,7 +115,10 @@ class RefundDialogController {
         if (result.status() == RefundRequestService.Status.REJECTED) {
             return askForAmountAgain(page, amount, Message.of(result, new Money(minor, currency), user));
         }
-        String replaced = source != null && minor >= source.owedMinor() ? item : "";
+        String replaced = Optional.ofNullable(source)
+                .map(it -> it.takenOverBy(minor))
+                .map(Debt::text)
+                .orElse("");
         var others = refunds.refundsPaidOrStillPayable(stored.payment().caller(), id, minor, 1);
         return page.addObject(
                         "confirmation",
@@ -145,8 +148,8 @@ class RefundDialogController {
                 false,
                 shown.seen(),
                 null);
-        Optional<UnpaidItem> item = UnpaidItem.parse(Objects.requireNonNullElse(shown.item(), ""));
-        UnpaidItem madeFrom = item.orElse(null);
+        Optional<Debt> item = Debt.parse(Objects.requireNonNullElse(shown.item(), ""));
+        Debt madeFrom = item.orElse(null);
         String backToPayment = "redirect:"
                 + item.map(it -> user.refundItemLink(shown.caller(), shown.id(), it.text()))
                         .orElse(user.paymentLink(shown.caller(), shown.id()));

@@ -38,10 +38,10 @@ public record RefundSummary(MoneyStatus status, String where, String when, Strin
                         .replace(' ', '\u00a0'),
                 Labels.whyFailed(refund, user));
         String when = Messages.joinSentences(message("when." + status.word()), timeOrReferenceText(status, view, user));
-        return new RefundSummary(status, where, when, nextStep(situation));
+        return new RefundSummary(status, where, when, nextStep(situation, user));
     }
 
-    private static String nextStep(Situation situation) {
+    private static String nextStep(Situation situation, CurrentUser user) {
         InboxCause cause = situation.cause();
         boolean followsAdviceOfCause = switch (situation.next()) {
             case DECIDE, RESOLVE_CASE, ADD_FUNDS, ASK_SELLER, AWAIT_DISPUTE -> true;
@@ -51,7 +51,11 @@ public record RefundSummary(MoneyStatus status, String where, String when, Strin
         return Messages.joinSentences(
                 cause != null && followsAdviceOfCause
                         ? message("advice." + cause.word())
-                        : message("next." + situation.next().word()),
+                        : message(
+                                "next." + situation.next().word(),
+                                user.money(
+                                        situation.owed().minor(),
+                                        situation.owed().currency())),
                 // The advice for a review, such as "mark the refund as failed", does not know that this refund may be
                 // paid.
                 situation.next() == NextStep.DECIDE && situation.status() == MoneyStatus.IN_REVIEW_UNKNOWN
@@ -74,6 +78,8 @@ public record RefundSummary(MoneyStatus status, String where, String when, Strin
                         "summary.send_expected",
                         view.queuePlace() == null ? due : view.queuePlace().expectedSendAt(),
                         user);
+            case REFUNDED_ANEW ->
+                view.situation().amount().minor() < view.refund().amountMinor() ? message("summary.rest_settled") : "";
             case DELAYED -> messageIfInFuture("summary.next_try", due, user);
             case PENDING, OUTCOME_UNKNOWN ->
                 messageIfInFuture("summary.next_check", user.inRecoveryMode() ? null : due, user);

@@ -51,7 +51,7 @@ public record RefundViewModel(
      * @param sentFields the provider fields and metadata that its request has for the provider
      * @param providerPaymentId the provider's id of the payment; null if the payment is not registered
      * @param seller the seller's account that holds the payment; null if there is none
-     * @param handled the audit entry in which an operator says what was done after the refund ended unpaid; null if there is none
+     * @param handled the audit entries in which operators say what was done after the refund ended unpaid
      * @param cancelled the audit entry in which an operator says why they cancelled the refund; null if there is none
      */
     public record Background(
@@ -59,7 +59,7 @@ public record RefundViewModel(
             Map<String, Object> sentFields,
             @Nullable String providerPaymentId,
             @Nullable String seller,
-            AuditLog.@Nullable Entry handled,
+            List<AuditLog.Entry> handled,
             AuditLog.@Nullable Entry cancelled) {}
 
     public Refund refund() {

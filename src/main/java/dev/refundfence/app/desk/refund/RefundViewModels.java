@@ -22,6 +22,7 @@ import dev.refundfence.http.ProblemException;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -97,11 +98,13 @@ public final class RefundViewModels {
                 found.sentFields(),
                 payment.map(it -> it.providerRef().providerPaymentId()).orElse(null),
                 payment.map(Payment::seller).orElse(null),
-                newestAction(key, OperatorActions.Kind.HANDLE_RETURN),
-                newestAction(key, OperatorActions.Kind.CANCEL_REFUND));
+                newestActions(key, OperatorActions.Kind.HANDLE_RETURN).toList(),
+                newestActions(key, OperatorActions.Kind.CANCEL_REFUND)
+                        .findFirst()
+                        .orElse(null));
     }
 
-    private AuditLog.@Nullable Entry newestAction(RefundKey key, OperatorActions.Kind kind) {
+    private Stream<AuditLog.Entry> newestActions(RefundKey key, OperatorActions.Kind kind) {
         // Other callers may have a refund with the same operation key.
         return log
                 .page(
@@ -110,9 +113,7 @@ public final class RefundViewModels {
                         null,
                         MAX_OTHER_REFUNDS)
                 .stream()
-                .filter(entry -> key.caller().value().equals(entry.caller()))
-                .findFirst()
-                .orElse(null);
+                .filter(entry -> key.caller().value().equals(entry.caller()));
     }
 
     /** Reads only the refund's own row; null if there is no such refund. */

@@ -99,15 +99,13 @@ public final class Timeline {
             timeline.add(
                     stored.since(), "warn", message("cause." + stored.reason().word()), null);
         }
-        var handled = background.handled();
-        if (handled != null) {
+        for (AuditLog.Entry handled : background.handled()) {
+            String newRefund = handled.detail();
             timeline.add(
                     handled.at(),
                     "",
-                    message(
-                            situation.replacedBy() == null ? "timeline.handled" : "timeline.replaced",
-                            handled.operator()),
-                    situation.replacedBy() == null ? handled.reason() : situation.replacedBy());
+                    message(newRefund == null ? "timeline.handled" : "timeline.replaced", handled.operator()),
+                    newRefund == null ? handled.reason() : newRefund);
         }
         return timeline.sortedAndCapped();
     }

@@ -96,13 +96,14 @@ public final class BulkForms {
         APPROVE,
         RETURNED,
         UNPAID,
+        REOPENED,
         BALANCE_CHANGED,
         ORPHANS,
         EVENTS;
 
         /** The form for the cause in a page's address. */
         static Kind of(String cause) {
-            return Stream.of(RETURNED, UNPAID, BALANCE_CHANGED, ORPHANS, EVENTS)
+            return Stream.of(RETURNED, UNPAID, REOPENED, BALANCE_CHANGED, ORPHANS, EVENTS)
                     .filter(kind -> kind.word().equals(cause))
                     .findAny()
                     .orElse(OpenReview.PROPOSED.equals(cause) ? APPROVE : DECIDE);
@@ -204,7 +205,7 @@ public final class BulkForms {
         return switch (Kind.of(cause)) {
             case APPROVE -> user.canAct("approver");
             case DECIDE -> user.canAct("reviewer") && canBeDecidedInBulk(cause);
-            case RETURNED, UNPAID, BALANCE_CHANGED, ORPHANS, EVENTS ->
+            case RETURNED, UNPAID, REOPENED, BALANCE_CHANGED, ORPHANS, EVENTS ->
                 user.hasRole("reviewer") || user.hasRole("approver");
         };
     }
@@ -213,7 +214,8 @@ public final class BulkForms {
     BulkForm forCause(String cause, @Nullable Long batch, CurrentUser user) {
         Kind kind = Kind.of(cause);
         return switch (kind) {
-            case RETURNED, UNPAID, BALANCE_CHANGED -> new BulkForm(kind, followUpRows(cause, user), List.of());
+            case RETURNED, UNPAID, REOPENED, BALANCE_CHANGED ->
+                new BulkForm(kind, followUpRows(cause, user), List.of());
             case APPROVE -> new BulkForm(kind, awaitingApprovalRows(user), List.of());
             case ORPHANS -> new BulkForm(kind, unmatchedReportRows(), List.of());
             case EVENTS -> new BulkForm(kind, undeliveredEventRows(user), List.of());

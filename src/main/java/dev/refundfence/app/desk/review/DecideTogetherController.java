@@ -275,7 +275,7 @@ class DecideTogetherController {
                 : result;
     }
 
-    @PostMapping("/desk/many/clear/{cause:returned|unpaid|balance_changed|orphans|events}")
+    @PostMapping("/desk/many/clear/{cause:returned|unpaid|reopened|balance_changed|orphans|events}")
     @PreAuthorize("hasAnyRole('REVIEWER', 'APPROVER')")
     @CallerScoped
     ModelAndView clearFromInbox(
@@ -287,7 +287,7 @@ class DecideTogetherController {
         return runOrShowFormAgain(form, user, () -> {
             String reason = ResolutionBody.requireText("reason", form.reason());
             int done = switch (BulkForms.Kind.of(cause)) {
-                case RETURNED, UNPAID, BALANCE_CHANGED ->
+                case RETURNED, UNPAID, REOPENED, BALANCE_CHANGED ->
                     workList.markHandled(user.scope(), selectedIds(form), user.name(), reason);
                 case ORPHANS -> reviews.dismissOrphans(selectedIds(form), user.name(), reason);
                 default ->

@@ -24,6 +24,7 @@ import dev.refundfence.engine.review.Reviews.OpenReview;
 import dev.refundfence.engine.review.rules.OtherRefundTotals;
 import dev.refundfence.engine.situation.Situations;
 import dev.refundfence.engine.situation.rules.InboxCause;
+import dev.refundfence.engine.situation.rules.NextStep;
 import dev.refundfence.engine.situation.rules.Situation;
 import dev.refundfence.engine.types.HoldReason;
 import java.time.Duration;
@@ -93,7 +94,12 @@ public class InboxController {
             @Nullable String form) {}
 
     /** An entry about a refund or a payment. {@code isOwn}: whether the user has proposed its decision. */
-    record Row(OpenReview item, InboxStep step, boolean isOwn, boolean isPossiblySettled) {}
+    record Row(
+            OpenReview item,
+            InboxStep step,
+            boolean isOwn,
+            boolean isPossiblySettled,
+            @Nullable Money difference) {}
 
     @GetMapping("/desk")
     @PreAuthorize("hasRole('VIEWER')")
@@ -168,7 +174,13 @@ public class InboxController {
                             : InboxStep.of(situation.next());
                     boolean isOwn = own.contains(item.awaitingApproval());
                     return new Row(
-                            item, step.seenBy(user, isOwn), isOwn, situation != null && situation.isPossiblySettled());
+                            item,
+                            step.seenBy(user, isOwn),
+                            isOwn,
+                            situation != null && situation.isPossiblySettled(),
+                            situation != null && situation.next() == NextStep.REFUND_DIFFERENCE
+                                    ? situation.owed()
+                                    : null);
                 })
                 .toList();
     }

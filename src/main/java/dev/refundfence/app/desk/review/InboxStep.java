@@ -32,13 +32,14 @@ public enum InboxStep implements LowerCaseEnum {
 
     static InboxStep of(NextStep next) {
         return switch (next) {
-            case DECIDE, DECIDE_LATER, RECORD_AS_REFUNDED, RECORD_AS_PAID_OUT, REJECT_OUTDATED -> DECIDE;
+            case DECIDE, DECIDE_AGAIN, DECIDE_LATER, RECORD_AS_REFUNDED, RECORD_AS_PAID_OUT, REJECT_OUTDATED -> DECIDE;
             case APPROVE_REFUND, APPROVE_DECISION -> APPROVE;
             case NONE, WAIT, WAIT_FOR_RETRY, WAIT_FOR_OTHER_MONEY, END_RECOVERY_MODE, RESUME_SENDS -> WAIT;
             case REFUND_ANEW,
                     REFUND_AFTER_RETURN,
                     REFUND_AFTER_DISPUTE,
                     REFUND_DIFFERENCE,
+                    REFUND_REST,
                     REMIND_CUSTOMER,
                     ASK_SHOP_TO_REFUND -> CONTACT;
             case RESOLVE_CASE, SETTLE_PAYOUT, NOTHING_LEFT, CONFIGURE_PROVIDER, SEE_NEW_REFUND -> CHECK;

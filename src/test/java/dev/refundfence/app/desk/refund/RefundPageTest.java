@@ -165,8 +165,18 @@ class RefundPageTest {
         all.put("returned and disputed", new SampleRefund(RefundState.RETURNED).with(it -> it.isDisputed = true));
         all.put("recovery mode", ready().with(it -> it.marks.add(Mark.RECOVERY_MODE)));
         all.put("handled", failed("a_raw_code").with(it -> it.waitsFor = null));
-        all.put("replaced", failed("a_raw_code").replacedBy(new Replacement("new", null)));
-        all.put("refunded anew", failed("a_raw_code").replacedBy(new Replacement("new", new Money(1500, "EUR"))));
+        all.put("replaced", failed("a_raw_code").replacedBy(new Replacement("new", null, 1500, 1500)));
+        all.put(
+                "partly replaced",
+                failed("a_raw_code")
+                        .replacedBy(new Replacement("new", null, 500, 0))
+                        .with(it -> it.waitsFor = WaitsFor.Simple.REOPENED));
+        all.put(
+                "bounced payout",
+                paidAnotherWay(TransitionCause.MANUAL_PAYOUT).withCase(CaseReason.NOT_PAID_AFTER_ALL));
+        all.put(
+                "refunded anew",
+                failed("a_raw_code").replacedBy(new Replacement("new", new Money(1500, "EUR"), 1500, 1500)));
         return all;
     }
 

@@ -301,7 +301,7 @@ final class SampleRefund {
                 replacement,
                 null,
                 standing));
-        var background = new RefundViewModel.Background(null, Map.of(), null, null, null, null);
+        var background = new RefundViewModel.Background(null, Map.of(), null, null, List.of(), null);
         return new RefundViewModel(
                 details,
                 situation,

@@ -222,13 +222,22 @@ public record DecisionFacts(
     }
 
     /**
-     * The external money that the refund had seen before {@code already_paid}, and that was therefore for something else. It is kept
-     * separately because finishing a refund as paid another way overwrites its seen amount.
+     * The external money that the refund had seen before it was closed as paid another way, and that was therefore for something else. The
+     * stored amount cannot tell, because closing the refund adds the money that paid it.
      */
     public long seenBeforeAlreadyPaidMinor() {
-        return refund().state() == RefundState.PAID_ANOTHER_WAY
-                ? reviewed().seenAtAlreadyPaidMinor()
-                : refund().seenMinor();
+        if (refund().state() != RefundState.PAID_ANOTHER_WAY) {
+            return refund().seenMinor();
+        }
+        if (!reviewed().isClosedByManualPayout()) {
+            return reviewed().seenAtAlreadyPaidMinor();
+        }
+        Instant closedAt = Objects.requireNonNull(refund().closedAt());
+        return books.sumMinor(externalMoney().outflows().stream()
+                .filter(other ->
+                        !Objects.equals(other.paysRefundId(), reviewed().id())
+                                && knownSince(other).isBefore(closedAt))
+                .toList());
     }
 
     /** What {@code already_paid} leaves unpaid: for example, 4.90 of a refund of 34.90 after a dashboard refund of 30.00. */

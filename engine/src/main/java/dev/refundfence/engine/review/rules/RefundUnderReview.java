@@ -34,6 +34,7 @@ public record RefundUnderReview(
         boolean isOperatorsReplacement,
         BothOwed bothOwed,
         long seenAtAlreadyPaidMinor,
+        boolean isClosedByManualPayout,
         Approval approval) {
 
     /** The external money about which operators have answered {@code both_owed}, and when. */

@@ -37,6 +37,8 @@ public enum MoneyStatus implements LowerCaseEnum {
     TRANSFER_UNCONFIRMED(Received.UNKNOWN),
     /** A new refund has taken its place, and has not paid the customer, or not yet. */
     REPLACED(Received.UNKNOWN),
+    /** New refunds have taken the place of a part of it, and the rest is in the inbox. */
+    PARTLY_REPLACED(Received.UNKNOWN),
     /** Staff or the shop have said that nothing more is owed. We do not know how it was settled. */
     HANDLED(Received.UNKNOWN),
 
@@ -50,6 +52,8 @@ public enum MoneyStatus implements LowerCaseEnum {
     CHARGED_BACK(Received.YES),
     MAYBE_PAID_TWICE(Received.UNKNOWN),
     PARTLY_PAID(Received.PART),
+    /** It is stored as paid another way, but that money has failed or was dismissed. */
+    UNPAID_AFTER_ALL(Received.NO),
     FAILED(Received.NO),
     RETURNED(Received.NO),
     CANCELLED(Received.NO);

@@ -33,6 +33,8 @@ public enum NextStep implements LowerCaseEnum {
     RECORD_AS_REFUNDED(Action.DECIDE),
     /** A confirmed manual payout has paid the refund, and our records do not say so yet. */
     RECORD_AS_PAID_OUT(Action.DECIDE),
+    /** The money that closed the refund is gone. Say whether other money has taken its place, or else mark the refund as failed. */
+    DECIDE_AGAIN(Action.DECIDE),
     /** Find out whether the refund's manual payout was made, and confirm or dismiss it. */
     SETTLE_PAYOUT(Action.OPEN_PAYMENT),
     CONFIRM_OTHER_MONEY(Action.OPEN_PAYMENT),
@@ -42,6 +44,7 @@ public enum NextStep implements LowerCaseEnum {
     REFUND_AFTER_RETURN(Action.NEW_REFUND),
     REFUND_AFTER_DISPUTE(Action.NEW_REFUND),
     REFUND_DIFFERENCE(Action.NEW_REFUND),
+    REFUND_REST(Action.NEW_REFUND),
     SEE_NEW_REFUND(Action.OPEN_NEW_REFUND);
 
     private final @Nullable Action action;

@@ -65,6 +65,9 @@ public record Situation(
 
     /** Whether it needs a follow-up, but the customer has got other money from the payment, or is about to. */
     public boolean isPossiblySettled() {
-        return needsFollowUp() && status != MoneyStatus.PARTLY_PAID && review.hasExternalMoney();
+        return needsFollowUp()
+                && status != MoneyStatus.PARTLY_PAID
+                && status != MoneyStatus.PARTLY_REPLACED
+                && review.hasExternalMoney();
     }
 }

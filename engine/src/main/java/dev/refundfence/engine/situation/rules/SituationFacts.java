@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param reports the provider's responses, webhooks and settlement lines, oldest first
  * @param refundable the payment's refundable balance
  * @param paidSinceMinor see {@link DecisionFacts#unexplainedMinorSince}; zero while the refund is open
- * @param replacement the newest refund that was made in this one's place; null if there is none
+ * @param replacement null if no refund was made in this one's place
  * @param waitingProposal the ID of the decision that awaits approval, even if it is outdated; null if there is none
  */
 public record SituationFacts(
@@ -71,8 +71,16 @@ public record SituationFacts(
         MAY_BE_PAID_BY_UNSEEN_MONEY
     }
 
-    /** {@code paid} is null unless that refund has succeeded, and nothing contradicts its payout. */
-    public record Replacement(String operationKey, @Nullable Money paid) {}
+    /**
+     * The refunds that were made in this one's place. Each has taken over its amount for good: if it fails, it enters the inbox itself.
+     *
+     * @param operationKey the key of the newest
+     * @param paid null unless they have all succeeded, and nothing contradicts their payouts
+     * @param requestedMinor the sum of their amounts
+     * @param paidOrReservedMinor what they and their own replacements have paid, or are about to
+     */
+    public record Replacement(
+            String operationKey, @Nullable Money paid, long requestedMinor, long paidOrReservedMinor) {}
 
     boolean has(Mark mark) {
         return marks.contains(mark);
@@ -109,6 +117,32 @@ public record SituationFacts(
     @Nullable
     Replacement effectiveReplacement() {
         return needsFollowUp() ? null : replacement;
+    }
+
+    /** The {@link #replacement}, if it has left a part of this refund in the inbox. */
+    @Nullable
+    Replacement partialReplacement() {
+        return needsFollowUp() && replacement != null && replacement.requestedMinor() < requested.minor()
+                ? replacement
+                : null;
+    }
+
+    /** The money since this refund ended of which we do not know what it was for. */
+    long unexplainedMinor() {
+        Replacement parts = partialReplacement();
+        return parts == null ? paidSinceMinor : Math.max(0, paidSinceMinor - parts.paidOrReservedMinor());
+    }
+
+    /** Whether the manual payout or the other money that closed the refund has failed or was dismissed, and no report says otherwise. */
+    boolean hasLostItsCover() {
+        return state == RefundState.PAID_ANOTHER_WAY
+                && openCases().equals(List.of(CaseReason.NOT_PAID_AFTER_ALL))
+                && review.outflows().stream()
+                        .map(PaymentBooks.OutflowEntry::outflow)
+                        .noneMatch(own -> own.lowersBalance() || own.isReversedButContradicted())
+                && otherMoney()
+                        .allMatch(
+                                other -> other.isConfirmed() && !other.status().hasContradictingHint());
     }
 
     boolean waitsForFunds() {

@@ -41,6 +41,9 @@ record StatusRules(SituationFacts facts) {
 
     /** For a refund that is stored as paid: {@code recorded}, unless a report contradicts it. */
     private MoneyStatus ofPaid(MoneyStatus recorded) {
+        if (facts.hasLostItsCover()) {
+            return facts.review().hasExternalMoney() ? MoneyStatus.MAYBE_PAID_OTHERWISE : MoneyStatus.UNPAID_AFTER_ALL;
+        }
         if (hasCase(CaseReason.NOT_PAID_AFTER_ALL) || hasCase(CaseReason.REPORT_UNCONFIRMED)) {
             return MoneyStatus.IN_REVIEW_UNKNOWN;
         }
@@ -109,10 +112,14 @@ record StatusRules(SituationFacts facts) {
         if (facts.review().disputed()) {
             return MoneyStatus.ENDED_AND_DISPUTED;
         }
-        boolean mayBePaid = facts.has(Mark.MAY_BE_PAID_BY_UNSEEN_MONEY)
-                || facts.paidSinceMinor() > 0
-                || facts.unconfirmedOtherMoney().findAny().isPresent();
-        return mayBePaid ? MoneyStatus.MAYBE_PAID_OTHERWISE : recorded;
+        if (facts.unexplainedMinor() > 0
+                || facts.unconfirmedOtherMoney().findAny().isPresent()) {
+            return MoneyStatus.MAYBE_PAID_OTHERWISE;
+        }
+        if (facts.partialReplacement() != null) {
+            return MoneyStatus.PARTLY_REPLACED;
+        }
+        return facts.has(Mark.MAY_BE_PAID_BY_UNSEEN_MONEY) ? MoneyStatus.MAYBE_PAID_OTHERWISE : recorded;
     }
 
     private MoneyStatus ofTransfer() {

@@ -103,6 +103,9 @@ record StepRules(SituationFacts facts, MoneyStatus status) {
         if (review != null) {
             return stepInReview(review);
         }
+        if (facts.hasLostItsCover() && isOffered(Resolution.CONFIRM_NOTHING_MOVED)) {
+            return NextStep.DECIDE_AGAIN;
+        }
         if (!facts.openCases().isEmpty()) {
             return NextStep.RESOLVE_CASE;
         }
@@ -171,6 +174,7 @@ record StepRules(SituationFacts facts, MoneyStatus status) {
             case ENDED_AND_DISPUTED -> ifRefundable(NextStep.REFUND_AFTER_DISPUTE);
             case CANCELLED -> facts.needsFollowUp() ? ifRefundable(NextStep.REFUND_ANEW) : NextStep.NONE;
             case PARTLY_PAID -> stepOfPartlyPaid();
+            case PARTLY_REPLACED -> ifRefundable(NextStep.REFUND_REST);
             // For example, somebody has refunded the difference without starting from this refund, so it is still
             // listed.
             default -> facts.needsFollowUp() ? NextStep.CHECK_OTHER_MONEY : NextStep.NONE;
@@ -181,7 +185,7 @@ record StepRules(SituationFacts facts, MoneyStatus status) {
         if (!facts.needsFollowUp()) {
             return NextStep.NONE;
         }
-        return facts.paidSinceMinor() > 0 ? NextStep.CHECK_OTHER_MONEY : ifRefundable(NextStep.REFUND_DIFFERENCE);
+        return facts.unexplainedMinor() > 0 ? NextStep.CHECK_OTHER_MONEY : ifRefundable(NextStep.REFUND_DIFFERENCE);
     }
 
     private NextStep ifRefundable(NextStep newRefund) {
@@ -195,8 +199,7 @@ record StepRules(SituationFacts facts, MoneyStatus status) {
         Money left = facts.refundable();
         boolean mayBeOwed = (facts.needsFollowUp() || facts.has(Mark.LISTED_BY_BATCH))
                 && facts.requested().currency().equals(left.currency());
-        long minor =
-                facts.state() == RefundState.PAID_ANOTHER_WAY ? facts.review().shortfallMinor() : restMinor();
+        long minor = restMinor();
         // An open dispute lowers the balance only until it is decided, and a new refund waits for that.
         return new Money(
                 !mayBeOwed ? 0 : facts.review().disputed() ? minor : Math.min(minor, left.minor()), left.currency());
@@ -204,8 +207,16 @@ record StepRules(SituationFacts facts, MoneyStatus status) {
 
     /** After 10.00 for a returned 30.00, a new refund of 20.00 settles it. Money that covers all of it may be for something else. */
     private long restMinor() {
-        long rest = facts.requested().minor() - facts.paidSinceMinor();
-        return rest > 0 ? rest : facts.requested().minor();
+        SituationFacts.Replacement parts = facts.partialReplacement();
+        long partsMinor = parts == null ? 0 : parts.requestedMinor();
+        if (facts.state() == RefundState.PAID_ANOTHER_WAY) {
+            // The shortfall already leaves out the parts that were paid.
+            long shortfall = facts.review().shortfallMinor();
+            long rest = shortfall - (parts == null ? 0 : partsMinor - parts.paidOrReservedMinor());
+            return rest > 0 ? rest : shortfall;
+        }
+        long own = facts.requested().minor() - partsMinor;
+        return own > facts.unexplainedMinor() ? own - facts.unexplainedMinor() : own;
     }
 
     private Set<Action> actions(NextStep next, List<OfferedDecision> decisions) {
@@ -245,8 +256,11 @@ record StepRules(SituationFacts facts, MoneyStatus status) {
      */
     private Stream<ReviewState.Choice> choices() {
         boolean mayBePartlyPaid = status == MoneyStatus.MAYBE_PAID_OTHERWISE && facts.paidSinceMinor() > 0;
+        // Each decision is about the whole amount, of which other refunds have taken over a part.
+        boolean isSplit =
+                facts.partialReplacement() != null && facts.openCases().isEmpty();
         return facts.review().choices().stream()
-                .filter(choice -> !isSettled())
+                .filter(choice -> !isSettled() && !isSplit)
                 .filter(choice -> !(mayBePartlyPaid
                         && choice.resolution() == Resolution.PAID_ANOTHER_WAY
                         && choice.obstacle() == null));
@@ -268,6 +282,8 @@ record StepRules(SituationFacts facts, MoneyStatus status) {
         return switch (next) {
             case RECORD_AS_REFUNDED -> List.of(Resolution.CONFIRM_SUCCEEDED);
             case RECORD_AS_PAID_OUT, SETTLE_PAYOUT -> List.of(Resolution.PAID_ANOTHER_WAY);
+            case DECIDE_AGAIN ->
+                List.of(Resolution.ALREADY_PAID, Resolution.CONFIRM_NOTHING_MOVED, Resolution.PAID_ANOTHER_WAY);
             case DECIDE_LATER -> List.of(Resolution.LOOK_UP_AGAIN);
             default -> review == null ? List.of(Resolution.values()) : answersTo(review);
         };
