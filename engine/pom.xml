@@ -239,6 +239,8 @@
                 <include>dev/refundfence/engine/worker/ClosingSteps.class</include>
                 <include>dev/refundfence/engine/review/ProposalDetails.class</include>
                 <include>dev/refundfence/engine/review/ReviewFixture.class</include>
+                <include>dev/refundfence/engine/batch/BatchFixture.class</include>
+                <include>dev/refundfence/engine/scenarios/DashboardProvider*.class</include>
               </includes>
               <excludes><exclude>**/*Test.class</exclude></excludes>
             </configuration>

@@ -138,7 +138,8 @@ public final class BatchApi {
             case NOT_ALLOWED, OWN_BATCH, AUTHOR_REMOVED -> BatchProblem.NOT_ALLOWED;
             case APPROVAL_REQUIRED -> BatchProblem.APPROVAL_REQUIRED;
             case DIGEST_MISMATCH -> BatchProblem.DIGEST_MISMATCH;
-            case WRONG_STATE -> BatchProblem.WRONG_STATE;
+            case OUTDATED -> BatchProblem.PREVIEW_OUTDATED;
+            case BEING_CORRECTED, WRONG_STATE -> BatchProblem.WRONG_STATE;
         };
     }
 

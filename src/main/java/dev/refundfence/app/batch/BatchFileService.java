@@ -22,6 +22,7 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
@@ -29,6 +30,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Turns an uploaded file into a batch, and a batch into its result file (the lines with their outcomes). No file is held in
@@ -38,6 +41,9 @@ import org.springframework.stereotype.Component;
 public final class BatchFileService {
     /** The largest file: 256 MiB. */
     public static final long MAX_BYTES = 256L << 20;
+
+    private static final JsonMapper JSON = new JsonMapper();
+    private static final String REASON = "reason";
 
     // At most four concurrent uploads, which bounds this instance's temporary files.
     private final Semaphore uploadSlots = new Semaphore(4);
@@ -85,7 +91,7 @@ public final class BatchFileService {
             throws IOException {
         return withTable(caller, null, table -> {
             table.receive(bytes);
-            return store(caller, null, name, table, mapping);
+            return store(new Upload(caller, null, name, null, null), table, mapping);
         });
     }
 
@@ -93,8 +99,11 @@ public final class BatchFileService {
      * Like {@link #upload} for a file in our own format. An export is kept as a {@linkplain PendingUploads waiting file}, unless it is damaged.
      *
      * @param operator the uploader, whose role {@code reviewer} is already checked
+     * @param correctsId the caller's batch that the file corrects; null for none
      */
-    public Received uploadOrKeep(String caller, String operator, String name, InputStream bytes) throws IOException {
+    public Received uploadOrKeep(
+            String caller, String operator, String name, InputStream bytes, @Nullable Long correctsId)
+            throws IOException {
         return withTable(caller, operator, table -> {
             table.receive(bytes);
             try (CsvFile csv = table.openCsv()) {
@@ -103,7 +112,8 @@ public final class BatchFileService {
                     return new Received.Waiting(waitingFiles.keep(operator, name, table.openBytes()));
                 }
             }
-            return new Received.Stored(store(caller, operator, name, table, ExportMapping.NONE));
+            return new Received.Stored(
+                    store(new Upload(caller, operator, name, null, correctsId), table, ExportMapping.NONE));
         });
     }
 
@@ -123,18 +133,47 @@ public final class BatchFileService {
         });
     }
 
-    /** Like {@link #upload}, and then deletes the waiting file. A rejected file is kept. Empty if the operator has no such file. */
+    /** Like {@link #upload}. The waiting file stays, so that its uploader can go back and change a column. Empty if it is gone. */
     public Optional<BatchUploads.Uploaded> uploadWaitingFile(
-            String caller, String operator, String fileId, ExportMapping mapping) throws IOException {
+            String caller, String operator, String fileId, ExportMapping mapping, @Nullable Long correctsId)
+            throws IOException {
         return withTable(caller, operator, table -> {
             String name = copyWaitingFile(operator, fileId, table);
             if (name == null) {
                 return Optional.empty();
             }
-            BatchUploads.Uploaded uploaded = store(caller, operator, name, table, mapping);
-            waitingFiles.delete(operator, fileId);
-            return Optional.of(uploaded);
+            return Optional.of(store(new Upload(caller, operator, name, fileId, correctsId), table, mapping));
         });
+    }
+
+    /** Whether this operator can still go back from the batch to the columns of its waiting file. */
+    public boolean canChangeColumns(String operator, Batch batch) {
+        String fileId = batch.export() == null ? null : batch.export().waitingFile();
+        return fileId != null
+                && batch.startedAt() == null
+                && batch.replacedBy() == null
+                && waitingFiles.exists(operator, fileId);
+    }
+
+    /** How the batch's export was read; empty if that is not stored. The reason is missing until a line is checked, and after its erasure. */
+    public Optional<ExportMapping> findMapping(Batch batch) {
+        int column = batch.header().indexOf(REASON);
+        return Optional.ofNullable(batch.export()).map(export -> {
+            ObjectNode mapping = JSON.readValue(export.mapping(), ObjectNode.class);
+            if (column >= 0) {
+                reports.lines(batch.id(), null, 0, 1)
+                        .forEach(line -> mapping.put(REASON, line.cells().get(column)));
+            }
+            return JSON.treeToValue(mapping, ExportMapping.class);
+        });
+    }
+
+    /** Leaves out the reason, which may name a person. The lines have it, and they can be erased. */
+    private static BatchUploads.Export toStored(ExportMapping mapping, @Nullable String waitingFile) {
+        ObjectNode stored = JSON.valueToTree(mapping);
+        stored.remove(REASON);
+        return new BatchUploads.Export(
+                Objects.requireNonNull(mapping.occasion()).strip(), stored.toString(), waitingFile);
     }
 
     /** Returns false if the operator has no such file. */
@@ -175,17 +214,29 @@ public final class BatchFileService {
         }
     }
 
-    private BatchUploads.Uploaded store(
-            String caller, @Nullable String operator, String name, UploadedTable table, ExportMapping mapping)
-            throws IOException {
+    private record Upload(
+            String caller,
+            @Nullable String operator,
+            String name,
+            @Nullable String waitingFile,
+            @Nullable Long correctsId) {}
+
+    private BatchUploads.Uploaded store(Upload upload, UploadedTable table, ExportMapping mapping) throws IOException {
+        String caller = upload.caller();
         MappedExport export = mapping.isGiven() ? new MappedExport(table, mapping, providers) : null;
         try (CsvFile csv = table.openCsv()) {
             new BatchFileParser(csv, new Caller(caller), export).forEachRemaining(line -> {});
         }
         try (CsvFile csv = table.openCsv()) {
             BatchFileParser lines = new BatchFileParser(csv, new Caller(caller), export);
-            var file =
-                    new BatchUploads.FileInfo(new Caller(caller), operator, name, lines.header(), "" + csv.delimiter());
+            var file = new BatchUploads.FileInfo(
+                    new Caller(caller),
+                    upload.operator(),
+                    upload.name(),
+                    lines.header(),
+                    "" + csv.delimiter(),
+                    export == null ? null : toStored(mapping, upload.waitingFile()),
+                    upload.correctsId());
             return uploads.upload(
                     file, lines, export == null ? table.sha256() : Sha256.hex(table.sha256() + export.identity()));
         }

@@ -29,6 +29,8 @@ public enum BatchProblem implements ProblemCode {
      * {@code digest}.
      */
     DIGEST_MISMATCH(409, "Digest mismatch"),
+    /** A newer batch with some of the same operation keys has started. Check this batch again to pay its other lines, or cancel it. */
+    PREVIEW_OUTDATED(409, "Preview outdated"),
     /** The batch's state does not allow this action. Check its {@code state}. */
     WRONG_STATE(409, "Wrong state");
 

@@ -18,6 +18,10 @@ import org.jspecify.annotations.Nullable;
  * @param caller The caller that owns the batch.
  * @param name The name of the uploaded file.
  * @param sourceId The ID of the original batch, if this batch was created from its unpaid lines.
+ * @param occasion For an export: the name that its uploader gave these refunds.
+ * @param correctsId The ID of the batch that this one replaces when it is approved, if an operator uploaded it as a corrected file.
+ * @param replacedBy The ID of the corrected file that has replaced this batch. This batch submits no more lines.
+ * @param outdatedBy The ID of a newer batch that has some of the same operation keys, and that started first. This batch cannot be started.
  * @param state One of checking, checked, running, paused, finished or cancelled.
  * @param pause Why the batch is paused: {@code operator}, {@code caller}, {@code many_failures}, {@code low_balance} or
  *     {@code daily_limit}.
@@ -37,6 +41,10 @@ public record BatchResponse(
         String caller,
         String name,
         @Nullable Long sourceId,
+        @Nullable String occasion,
+        @Nullable Long correctsId,
+        @Nullable Long replacedBy,
+        @Nullable Long outdatedBy,
         String state,
         @Nullable String pause,
         @Nullable String note,
@@ -225,6 +233,10 @@ public record BatchResponse(
                 batch.caller().value(),
                 batch.name(),
                 batch.sourceId(),
+                batch.occasion(),
+                batch.correctsId(),
+                batch.replacedBy(),
+                batch.outdatedBy(),
                 batch.state().word(),
                 batch.pause() == null ? null : batch.pause().word(),
                 mayQuoteOperator ? null : batch.note(),

@@ -98,7 +98,10 @@ final class Submit implements Callable<Integer> {
         Response uploaded = upload(api, input);
         JsonNode batch = api.requireSuccess(uploaded);
         boolean isNew = uploaded.status() == 201;
-        print("batch " + batch.path("id") + ": " + batch.path("lines") + " lines" + (isNew ? "" : ", uploaded before"));
+        String occasion =
+                batch.hasNonNull("occasion") ? " for " + batch.path("occasion").asString() : "";
+        print("batch " + batch.path("id") + ": " + batch.path("lines") + " lines" + occasion
+                + (isNew ? "" : ", uploaded before"));
         batch = awaitCheck(api, batch);
         if (checkAgain && needsCheckAgain(batch)) {
             String path = "/batches/" + batch.path("id") + "/check-again";
@@ -111,7 +114,14 @@ final class Submit implements Callable<Integer> {
             print("batch " + batch.path("id") + " contains the unpaid lines of batch " + batch.path("source_id"));
         }
 
-        if (hasState(batch, "checked")) {
+        if (batch.hasNonNull("replaced_by")) {
+            print("an operator has replaced this batch with the corrected batch " + batch.path("replaced_by"));
+        }
+        if (hasState(batch, "checked") && batch.hasNonNull("outdated_by")) {
+            print("nothing was paid, because the newer batch " + batch.path("outdated_by")
+                    + " has some of these keys and has started;"
+                    + " if the other lines are still owed, run this again with --check-again");
+        } else if (hasState(batch, "checked")) {
             printPreview(api, batch, confirmed);
             if (batch.path("needs_approval").asBoolean()) {
                 if (batch.at("/preview/totals").isEmpty()) {
@@ -158,6 +168,12 @@ final class Submit implements Callable<Integer> {
 
     /** False for the batch that an earlier run with {@code --check-again} has made, so that a repeated run keeps its preview. */
     private static boolean needsCheckAgain(JsonNode batch) {
+        if (batch.hasNonNull("replaced_by")) {
+            return false;
+        }
+        if (batch.hasNonNull("outdated_by")) {
+            return true;
+        }
         if (batch.hasNonNull("source_id") && !batch.hasNonNull("ended_at")) {
             return false;
         }

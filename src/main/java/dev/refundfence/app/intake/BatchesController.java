@@ -67,7 +67,8 @@ class BatchesController {
                                         "repeats_line",
                                         "more_than_shown",
                                         "key_used",
-                                        "may_be_cut_off"
+                                        "may_be_cut_off",
+                                        "line_withdrawn"
                                     }))
             @Nullable
             List<@Nullable String> confirm) {}

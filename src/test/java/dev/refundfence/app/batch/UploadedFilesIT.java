@@ -121,6 +121,25 @@ class UploadedFilesIT {
     }
 
     @Test
+    void outdated_preview_cannot_be_started() throws IOException {
+        Path old =
+                Files.move(file(line("outdated_1", "40", ""), line("outdated_2", "5", "")), folder.resolve("old.csv"));
+        String path = "/v1/batches/" + id(refunds("submit", old));
+        assertThat(refunds("submit", "--yes", file("outdated_1;stripe;pi_outdated_1;45;4;;EUR\r\n")))
+                .endsWith("exit 0");
+
+        assertThat(start(path, API.get(path).text("digest")).brief()).isEqualTo("409 preview_outdated");
+        assertThat(refunds("submit", "--yes", old))
+                .contains("nothing was paid, because the newer batch")
+                .endsWith("exit 4");
+        assertThat(SharedStack.STRIPE.paidOrPendingAmounts("pi_outdated_2")).isEmpty();
+
+        assertThat(refunds("submit", "--yes", "--check-again", old)).endsWith("exit 0");
+        assertThat(SharedStack.STRIPE.paidOrPendingAmounts("pi_outdated_1")).containsExactly(400L);
+        assertThat(SharedStack.STRIPE.paidOrPendingAmounts("pi_outdated_2")).containsExactly(500L);
+    }
+
+    @Test
     void cancelled_refund_does_not_make_the_submit_command_fail() throws IOException {
         Path file = file(line("kept", "5", ""), line("voucher", "5", ""));
         refunds("submit", file);

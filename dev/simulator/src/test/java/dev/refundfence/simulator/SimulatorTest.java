@@ -130,6 +130,21 @@ class SimulatorTest {
     }
 
     @Test
+    void corrected_files_pay_each_customer_once() {
+        assertThat(CorrectedFiles.play(0, 6)).isEmpty();
+    }
+
+    @Test
+    @Tag("long")
+    @Tag("model")
+    void random_corrected_files_pay_each_customer_once() {
+        assertThat(CorrectedFiles.play(
+                        Long.getLong("simulator.from", System.currentTimeMillis()),
+                        Integer.getInteger("simulator.count", 300)))
+                .isEmpty();
+    }
+
+    @Test
     void marketplace_scenarios_violate_no_invariant() throws IOException {
         assertThat(Search.run(Simulator.FIRST_SELLER_SEED, 15)).isEmpty();
     }

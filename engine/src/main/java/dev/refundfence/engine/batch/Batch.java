@@ -26,6 +26,11 @@ import org.jspecify.annotations.Nullable;
  *     for its turn
  * @param mayBeCheckedAgain whether the batch's state allows {@link Batches#checkAgain}
  * @param sourceId the batch that this one was created from by checking its unpaid lines again; null for an uploaded file
+ * @param export null unless the file is an export. Also null if 0.3.0 or an earlier version stored it
+ * @param correctsId the batch that this one replaces when it is approved; null if it corrects none
+ * @param replacedBy the approved correction that has replaced this batch; null if there is none
+ * @param outdatedBy a newer batch with one of this one's keys that started first, so that this one cannot start; null if there is none
+ * @param payableLines how many lines the preview has found to pay
  * @param needsApproval whether an approver must approve it; if not, its caller starts it. Final once the batch is checked
  * @param digest a hash of the file and its sums. The request to start must repeat it, to show which preview was seen; null until the batch
  *     is checked
@@ -49,6 +54,11 @@ public record Batch(
         int unhandledLines,
         boolean mayBeCheckedAgain,
         @Nullable Long sourceId,
+        BatchUploads.@Nullable Export export,
+        @Nullable Long correctsId,
+        @Nullable Long replacedBy,
+        @Nullable Long outdatedBy,
+        int payableLines,
         boolean needsApproval,
         @Nullable String digest,
         @Nullable String approvedBy,
@@ -75,6 +85,13 @@ public record Batch(
                 row.getUnhandledLines(),
                 BatchRows.mayBeCheckedAgain(row),
                 row.getSourceId(),
+                row.getOccasion() == null
+                        ? null
+                        : new BatchUploads.Export(row.getOccasion(), row.getMapping(), row.getWaitingFile()),
+                row.getCorrectsId(),
+                row.getReplacedBy(),
+                row.getOutdatedBy(),
+                BatchRows.countPayableLines(row),
                 row.getNeedsApproval(),
                 row.getDigest(),
                 row.getApprovedBy(),
@@ -83,5 +100,15 @@ public record Batch(
                 row.getChangedBy(),
                 row.getChangedAt(),
                 row.getEndedAt());
+    }
+
+    /** What the refunds of an export are for, as its uploader wrote it; null for other files. Untrusted text. */
+    public @Nullable String occasion() {
+        return export == null ? null : export.occasion();
+    }
+
+    /** Whether approving the batch would have no effect. A correction has one even if it pays nothing, because it replaces a batch. */
+    public boolean hasNothingToApprove() {
+        return payableLines == 0 && correctsId == null;
     }
 }

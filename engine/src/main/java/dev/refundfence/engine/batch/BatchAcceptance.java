@@ -34,6 +34,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jooq.impl.DSL;
@@ -69,6 +70,10 @@ record BatchAcceptance(
     private static final String IN_NEWER_FILE_MESSAGE =
             "operation_key: a more recently started batch also contains this key; see that batch for the result";
 
+    private static final String WITHDRAWN_SINCE_CHECK_MESSAGE =
+            "payment_id: a line for this payment was cancelled after this batch was checked;"
+                    + " if this refund is still owed, check the batch again and confirm the warning";
+
     private enum LineStep {
         DONE,
         OVER_DAILY_LIMIT,
@@ -84,14 +89,22 @@ record BatchAcceptance(
             return advanceCursor();
         }
         NewerFiles newerFiles = transactions.read(tx -> NewerFiles.read(tx, batch, lines));
-        List<WithdrawnLines.Line> withdrawn = readWithdrawnFromOtherFiles(lines);
+        List<WithdrawnLines.Line> allWithdrawn = readWithdrawn(lines);
         for (CheckedLine line : lines) {
+            List<WithdrawnLines.Line> withdrawn = allWithdrawn.stream()
+                    .filter(other -> isSamePayment(other, line))
+                    .toList();
             LineStep step;
             if (newerFiles.listKeyOf(line)) {
                 step = reject(line, LineResult.IN_NEWER_FILE, IN_NEWER_FILE_MESSAGE);
-            } else if (withdrawn.stream()
-                    .anyMatch(other -> isSamePayment(other, line) && other.mayBeIncludedIn(line.request()))) {
+            } else if (mayIncludeLineOfOtherFile(line, withdrawn)) {
                 step = reject(line, LineResult.OTHER_LINE_WITHDRAWN, WithdrawnLines.MESSAGE);
+            } else if (WithdrawnLines.countPossibleRepeats(
+                            withdrawn, batch.getId(), line.checked().getRefundKey())
+                    > Objects.requireNonNullElse(line.checked().getSeenWithdrawn(), 0)) {
+                step = reject(
+                        line,
+                        tx -> line.storeUnconfirmed(tx, LineWarning.LINE_WITHDRAWN, WITHDRAWN_SINCE_CHECK_MESSAGE));
             } else {
                 step = accept(line);
             }
@@ -106,19 +119,22 @@ record BatchAcceptance(
         return advanceCursor() || hasMoved;
     }
 
-    /** Leaves out the keys that this batch lists too, because the amounts of its other lines already allow for those. */
-    private List<WithdrawnLines.Line> readWithdrawnFromOtherFiles(List<CheckedLine> lines) {
+    private List<WithdrawnLines.Line> readWithdrawn(List<CheckedLine> lines) {
         List<String> paymentIds = lines.stream()
                 .flatMap(line ->
                         Stream.of(line.checked().getPaymentId(), line.checked().getProviderPaymentId()))
                 .toList();
-        List<WithdrawnLines.Line> withdrawn =
-                transactions.read(tx -> WithdrawnLines.read(tx, batch.getCaller(), paymentIds));
+        return transactions.read(tx -> WithdrawnLines.read(tx, batch.getCaller(), paymentIds));
+    }
+
+    /** Leaves out the keys that this batch lists too, because the amounts of its other lines already allow for those. */
+    private boolean mayIncludeLineOfOtherFile(CheckedLine line, List<WithdrawnLines.Line> withdrawn) {
         Set<String> ownKeys = withdrawn.stream()
-                .filter(line -> line.batchId() == batch.getId())
+                .filter(other -> other.batchId() == batch.getId())
                 .map(WithdrawnLines.Line::key)
                 .collect(Collectors.toSet());
-        return withdrawn.stream().filter(line -> !ownKeys.contains(line.key())).toList();
+        return withdrawn.stream()
+                .anyMatch(other -> !ownKeys.contains(other.key()) && other.mayBeIncludedIn(line.request()));
     }
 
     private static boolean isSamePayment(WithdrawnLines.Line withdrawn, CheckedLine line) {
@@ -176,11 +192,15 @@ record BatchAcceptance(
     }
 
     private LineStep reject(CheckedLine line, String code, String message) {
+        return reject(line, tx -> line.storeRejected(tx, code, message));
+    }
+
+    private LineStep reject(CheckedLine line, Consumer<Tx> storeReason) {
         return transactions.write(tx -> {
             if (lockIfUnchanged(tx) == null || !line.stopWaiting(tx)) {
                 return LineStep.OVERTAKEN;
             }
-            line.storeRejected(tx, code, message);
+            storeReason.accept(tx);
             return LineStep.DONE;
         });
     }

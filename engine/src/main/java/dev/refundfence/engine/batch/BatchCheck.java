@@ -37,6 +37,7 @@ import dev.refundfence.engine.schema.tables.records.BatchesRecord;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import dev.refundfence.engine.types.BatchState;
 import dev.refundfence.engine.types.LineVerdict;
+import dev.refundfence.engine.types.Requester;
 import dev.refundfence.refund.IntakeResult;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RejectionCode;
@@ -302,7 +303,7 @@ final class BatchCheck {
             verdict.setVerdict(LineVerdict.WITHDRAWN);
             verdict.setPaymentId(storedIdOf(request));
             payments.noteWithdrawn(new WithdrawnLines.Line(
-                    batch.getId(), verdict.getPaymentId(), latest(request).key()));
+                    batch.getId(), verdict.getPaymentId(), latest(request).key(), Set.of()));
         } else if (firstLineOfEachVariant.size() > 1) {
             verdict.setPaymentId(storedIdOf(request));
             CheckedLine.markRejected(
@@ -519,6 +520,12 @@ final class BatchCheck {
             return;
         }
         Set<LineWarning> warnings = findWarnings(line, minor, payment);
+        int withdrawn = WithdrawnLines.countPossibleRepeats(
+                payments.withdrawnLines(payment), batch.getId(), latest(line).key());
+        if (withdrawn > 0) {
+            warnings.add(LineWarning.LINE_WITHDRAWN);
+            verdict.setSeenWithdrawn(withdrawn);
+        }
         totals.put(group, total.plusLine(minor, payment.earlierLinesMinor == 0, warnings));
         verdict.setVerdict(warnings.isEmpty() ? LineVerdict.READY : LineVerdict.NEEDS_CONFIRMATION);
         verdict.setWarnings(LineWarning.join(warnings));
@@ -544,9 +551,10 @@ final class BatchCheck {
         } else {
             // This applies only to a specific amount, because "all" already takes earlier refunds into account.
             if (DuplicateRule.isPossibleDuplicate(
-                    payments.externalMinor(payment),
-                    minor,
-                    transactions.policy().duplicateThresholdPercent())) {
+                            payments.externalMinor(payment),
+                            minor,
+                            transactions.policy().duplicateThresholdPercent())
+                    || mayRepeatEarlierVersion(payment)) {
                 warnings.add(LineWarning.MAY_BE_PAID);
             }
             if (!export.hasItem() && payments.hasEarlierLine(paymentId, minor)) {
@@ -564,6 +572,17 @@ final class BatchCheck {
             warnings.add(LineWarning.KEY_USED);
         }
         return warnings;
+    }
+
+    /** For example, a batch has paid 4.50, and its correction asks for 45.00 under a new key. The duplicate rule would let that pass. */
+    private boolean mayRepeatEarlierVersion(ProjectedPayment payment) {
+        return payment.books != null
+                && payment.books.refunds().stream()
+                        .anyMatch(refund -> refund.requester() instanceof Requester.Batch
+                                && (refund.isReportedToCallerAsPaid()
+                                        || !refund.state().isClosed()))
+                && (batch.getCorrectsId() != null
+                        || transactions.read(tx -> Corrections.retriesDroppedLines(tx, batch)));
     }
 
     private boolean storeVerdicts(List<BatchVerdictsRecord> verdicts) {

@@ -52,9 +52,12 @@ record BatchFailures(Tx tx, BatchesRecord batch) {
     private static final int MIN_FAILURES = TRIAL_LINES / 2 + 1;
 
     // These causes are not counted. A low balance has a separate pause, which ends automatically. A problem with one
-    // seller says nothing about the other lines.
+    // seller says nothing about the other lines, and neither does a review after our own database lost data.
     private static final Set<ReviewReason> UNCOUNTED_REASONS = Set.of(
-            ReviewReason.INSUFFICIENT_BALANCE, ReviewReason.SELLER_BALANCE_LOW, ReviewReason.SELLER_DISCONNECTED);
+            ReviewReason.INSUFFICIENT_BALANCE,
+            ReviewReason.SELLER_BALANCE_LOW,
+            ReviewReason.SELLER_DISCONNECTED,
+            ReviewReason.DATA_LOSS);
 
     private static final Condition HAS_FAILED = REFUND_JOBS
             .BATCH_STATUS

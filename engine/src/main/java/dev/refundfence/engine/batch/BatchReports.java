@@ -427,6 +427,10 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
             return "operation_key: the refund with this key is in state "
                     + latest.state().word() + "; if the money is still owed, check the batch again";
         }
+        if (latest.state() == RefundState.RETURNED) {
+            return "operation_key: the refund with this key was paid, but the money came back; if it is still owed, pay it"
+                    + " another way or upload the line again";
+        }
         if (!latest.operationKey().equals(line.key())) {
             return "operation_key: an earlier refund already used this key, so the line was submitted as "
                     + latest.operationKey();

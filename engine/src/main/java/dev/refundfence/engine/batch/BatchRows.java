@@ -63,6 +63,10 @@ final class BatchRows {
     }
 
     static void changeToCancelled(Tx tx, BatchesRecord row, String actor, @Nullable String note) {
+        // The correction may hold only the fixed lines, so the others must not vanish with their preview.
+        if (row.getState() == BatchState.CHECKED && Corrections.isPending(tx, row)) {
+            row.setNeedsCount(true);
+        }
         row.setSha256(null);
         row.setOnTrial(false);
 

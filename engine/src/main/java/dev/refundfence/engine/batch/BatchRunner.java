@@ -172,6 +172,9 @@ public final class BatchRunner {
         if (transactions.read(tx -> tx.fetchValue(RecoveryMode.IS_ON))) {
             return false;
         }
+        if (batch.getReplacedBy() != null && BatchRows.hasLinesToSubmit(batch)) {
+            return transactions.write(tx -> Corrections.rejectWaitingChunk(tx, batch.getId()));
+        }
         boolean hasNewState = transactions.run(tx -> {
             BatchesRecord row = Objects.requireNonNull(BatchRows.lock(tx, batch.getId()));
             return new BatchStateMonitor(tx, row).applyDueChange()

@@ -29,6 +29,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,8 +55,33 @@ public record BatchUploads(Transactions transactions) {
      * @param operator the uploader, whose role is already checked; null if the caller itself uploads
      * @param header the cells of the first row
      * @param format the column separator, which the result file reuses
+     * @param export null for a file in our own format
+     * @param correctsId the batch of the same caller that the file corrects; null for none. Only an operator can correct a batch
      */
-    public record FileInfo(Caller caller, @Nullable String operator, String name, List<String> header, String format) {}
+    public record FileInfo(
+            Caller caller,
+            @Nullable String operator,
+            String name,
+            List<String> header,
+            String format,
+            @Nullable Export export,
+            @Nullable Long correctsId) {
+
+        /** For a file in our own format that corrects no batch. */
+        public FileInfo(Caller caller, @Nullable String operator, String name, List<String> header, String format) {
+            this(caller, operator, name, header, format, null, null);
+        }
+    }
+
+    /**
+     * How an export was read. It is stored permanently, so it must hold no personal data.
+     *
+     * @param mapping the selected columns, in a form that only the file's parser reads
+     * @param waitingFile the id of the {@linkplain PendingUploads waiting file}; null if it was not uploaded at the desk. A second batch of
+     *     that file takes the place of the first, because the uploader has gone back to change a column
+     */
+    public record Export(
+            String occasion, String mapping, @Nullable String waitingFile) {}
 
     /** {@code isNew} is false if the caller had already uploaded an identical file; {@code batch} is then that earlier batch, or the one that checks it again. */
     public record Uploaded(Batch batch, boolean isNew) {}
@@ -65,9 +91,11 @@ public record BatchUploads(Transactions transactions) {
      * the upload never becomes a batch, and can simply be repeated.
      *
      * @param lines 1 to {@link #MAX_LINES} lines of at most {@link #MAX_LINE_LENGTH} characters
-     * @param sha256 of the file's bytes and, for an export, of how it was read; in lower-case hex
+     * @param fileHash the SHA-256 of the file's bytes and, for an export, of how it was read; in lower-case hex
      */
-    public Uploaded upload(FileInfo file, Iterator<BatchLine> lines, String sha256) {
+    public Uploaded upload(FileInfo file, Iterator<BatchLine> lines, String fileHash) {
+        // A file that was first uploaded on its own can still become a correction.
+        String sha256 = file.correctsId() == null ? fileHash : Sha256.hex(fileHash + " corrects " + file.correctsId());
         Optional<Uploaded> earlier = findByFileHash(file.caller(), sha256);
         if (earlier.isPresent() && !releaseFileHash(earlier.get().batch().id())) {
             return earlier.get();
@@ -86,7 +114,7 @@ public record BatchUploads(Transactions transactions) {
             stored = appendLines(id, stored, chunk);
         }
         try {
-            return finishUpload(id, stored, sha256);
+            return finishUpload(id, stored, sha256, file.correctsId());
         } catch (DuplicateKeyException uploadedMeanwhile) {
             return findByFileHash(file.caller(), sha256).orElseThrow(() -> uploadedMeanwhile);
         }
@@ -106,7 +134,11 @@ public record BatchUploads(Transactions transactions) {
                             LineResult.Outcome.REJECTED, LineResult.Outcome.FAILED, LineResult.Outcome.CANCELLED)
                     .anyMatch(outcome -> outcomes.getOrDefault(outcome, 0) > 0);
             boolean isEmptyPreview = row.getState() == BatchState.CHECKED && BatchRows.countPayableLines(row) == 0;
-            if (!hasUnpaidLines || !(isEmptyPreview || row.getEndedAt() != null)) {
+            // A script that uploads a replaced file again must not pay the lines that the correction has dropped.
+            if (!hasUnpaidLines
+                    || row.getReplacedBy() != null
+                    || Corrections.isPending(tx, row)
+                    || !(isEmptyPreview || row.getEndedAt() != null)) {
                 return false;
             }
 
@@ -135,6 +167,12 @@ public record BatchUploads(Transactions transactions) {
         row.setUploadedBy(file.operator());
         row.setHeader(BatchRows.toJson(file.header()));
         row.setFormat(file.format());
+        Export export = file.export();
+        if (export != null) {
+            row.setOccasion(export.occasion());
+            row.setMapping(export.mapping());
+            row.setWaitingFile(export.waitingFile());
+        }
         row.setState(BatchState.UPLOADING);
         row.setTotals("[]");
         row.setNeedsApproval(file.operator() != null);
@@ -214,16 +252,46 @@ public record BatchUploads(Transactions transactions) {
         });
     }
 
-    private Uploaded finishUpload(long id, int stored, String sha256) {
+    private Uploaded finishUpload(long id, int stored, String sha256, @Nullable Long correctsId) {
         return transactions.write(tx -> {
             BatchesRecord row = lockIntactUpload(tx, id, stored);
             row.setSha256(sha256);
+            BatchesRecord earlier = lockEarlierBatchOfWaitingFile(tx, row);
+            Long corrected = correctsId;
+            if (earlier != null
+                    && (earlier.getStartedAt() != null
+                            || earlier.getReplacedBy() != null
+                            || Corrections.isPending(tx, earlier))) {
+                // A colleague has approved or corrected the earlier batch meanwhile.
+                corrected = earlier.getId();
+            } else if (earlier != null && earlier.getState() != BatchState.CANCELLED) {
+                BatchRows.changeToCancelled(
+                        tx, earlier, row.getChangedBy(), "the file's columns were changed; see batch " + id);
+            }
+            if (corrected != null) {
+                Corrections.attach(tx, row, corrected);
+            }
             BatchRows.changeState(tx, row, BatchState.CHECKING, row.getChangedBy(), null);
             if (row.getUploadedBy() != null) {
                 Batches.auditIfByOperator(tx, row, row.getUploadedBy(), OperatorActions.Kind.UPLOAD_BATCH, null);
             }
             return new Uploaded(Batch.of(row), true);
         });
+    }
+
+    private static @Nullable BatchesRecord lockEarlierBatchOfWaitingFile(Tx tx, BatchesRecord row) {
+        Long earlier = row.getWaitingFile() == null
+                ? null
+                : tx.select(DSL.max(BATCHES.ID))
+                        .from(BATCHES)
+                        .where(
+                                BATCHES.CALLER.eq(row.getCaller()),
+                                BATCHES.WAITING_FILE.eq(row.getWaitingFile()),
+                                BATCHES.ID.lt(row.getId()))
+                        .and(BATCHES.STATE.ne(BatchState.UPLOADING))
+                        .fetchSingle()
+                        .value1();
+        return earlier == null ? null : BatchRows.lock(tx, earlier);
     }
 
     // Throws if lines are missing: the database has lost a chunk, or the runner has begun to delete a stalled upload.

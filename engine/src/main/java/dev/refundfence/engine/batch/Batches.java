@@ -20,6 +20,7 @@ import dev.refundfence.engine.types.BatchState;
 import dev.refundfence.engine.types.LineVerdict;
 import dev.refundfence.sql.CommitUnknownException;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -75,6 +76,10 @@ public record Batches(Transactions transactions, Cancellations cancellations, Op
         APPROVAL_REQUIRED,
         /** The digest in the command differs from {@link Batch#digest}, so the actor has seen another preview. */
         DIGEST_MISMATCH,
+        /** A newer batch with one of the preview's keys has started; see {@link Batch#outdatedBy}. */
+        OUTDATED,
+        /** A corrected file for the batch is being checked, or waits for its approval. */
+        BEING_CORRECTED,
         WRONG_STATE
     }
 
@@ -101,9 +106,21 @@ public record Batches(Transactions transactions, Cancellations cancellations, Op
                 limit);
     }
 
-    /** At most {@code limit} batches that are paused or wait for an approver, of all callers, the newest first. */
+    /**
+     * At most {@code limit} batches that are paused or wait for an operator, of all callers, the newest first. Leaves out a preview in
+     * which nothing may be owed, and one whose correction waits in its place.
+     */
     public List<Batch> listPausedOrAwaitingApproval(Scope scope, int limit) {
-        Condition awaitsApproval = BATCHES.STATE.eq(BatchState.CHECKED).and(BATCHES.NEEDS_APPROVAL.isTrue());
+        Condition mayBeOwed = DSL.exists(DSL.selectOne()
+                .from(BATCH_VERDICTS.forceIndex("ix_batch_verdicts_verdict"))
+                .where(BATCH_VERDICTS.BATCH_ID.eq(BATCHES.ID))
+                .and(BATCH_VERDICTS.VERDICT.in(
+                        LineVerdict.READY, LineVerdict.NEEDS_CONFIRMATION, LineVerdict.REJECTED)));
+        Condition awaitsApproval = DSL.and(
+                BATCHES.STATE.eq(BatchState.CHECKED),
+                BATCHES.NEEDS_APPROVAL.isTrue(),
+                BATCHES.CORRECTS_ID.isNotNull().or(mayBeOwed),
+                BATCHES.ID.notIn(Corrections.AWAITING_CORRECTION));
         return list(
                 scope,
                 BATCHES.ENDED_AT
@@ -115,6 +132,45 @@ public record Batches(Transactions transactions, Cancellations cancellations, Op
     /** At most {@code limit} batches with {@link Batch#unhandledLines}, ended or not, of all callers, the newest first. */
     public List<Batch> listWithUnhandledLines(Scope scope, int limit) {
         return list(scope, BATCHES.UNHANDLED_LINES.gt(0), limit);
+    }
+
+    /** The correction of this batch that is being checked, or waits for its approval. */
+    public Optional<Batch> findCorrection(Scope scope, long id) {
+        return transactions.read(tx -> tx.fetchOptional(BATCHES, BATCHES.ID.eq(id), scope.includes(BATCHES.CALLER))
+                .map(row -> Corrections.findPending(tx, row))
+                .map(Batch::of));
+    }
+
+    /** The newest batch that was made of this {@linkplain PendingUploads waiting file}. */
+    public Optional<Batch> findByWaitingFile(Scope scope, String fileId) {
+        return list(scope, BATCHES.WAITING_FILE.eq(fileId), 1).stream().findAny();
+    }
+
+    /** At most {@code limit} occasions of the caller's batches, the most recently used first. */
+    public List<String> listOccasions(Scope scope, Caller caller, int limit) {
+        return transactions.read(tx -> tx.select(BATCHES.OCCASION)
+                .from(BATCHES)
+                .where(BATCHES.CALLER.eq(caller.value()), scope.includes(BATCHES.CALLER), BATCHES.OCCASION.isNotNull())
+                .groupBy(BATCHES.OCCASION)
+                .orderBy(DSL.max(BATCHES.ID).desc())
+                .limit(limit)
+                .fetch(BATCHES.OCCASION));
+    }
+
+    /** What approving this correction changes; empty unless it is a correction that awaits approval. Takes seconds for 100,000 lines. */
+    public Optional<FileChanges> compare(Scope scope, long id) {
+        return findComparison(scope, id).map(CorrectionComparison::summarize);
+    }
+
+    private Optional<CorrectionComparison> findComparison(Scope scope, long id) {
+        return transactions
+                .read(tx -> tx.fetchOptional(
+                        BATCHES,
+                        BATCHES.ID.eq(id),
+                        BATCHES.STATE.eq(BatchState.CHECKED),
+                        BATCHES.CORRECTS_ID.isNotNull(),
+                        scope.includes(BATCHES.CALLER)))
+                .map(row -> new CorrectionComparison(transactions, row));
     }
 
     private List<Batch> list(Scope scope, Condition which, int limit) {
@@ -133,6 +189,18 @@ public record Batches(Transactions transactions, Cancellations cancellations, Op
      * @param confirmed the warnings that the actor confirms. A line with any other warning is rejected, and goes to the inbox
      */
     public CommandResult start(long id, Actor actor, String digest, Set<LineWarning> confirmed) {
+        return start(id, actor, digest, confirmed, null);
+    }
+
+    /**
+     * As {@link #start(long, Actor, String, Set)}. A correction also replaces the batches that it corrects.
+     *
+     * @param droppedSeen the {@link FileChanges.Dropped#digest} of the dropped lines, if the approver confirms that they are not owed. If
+     *     null, they go to the inbox
+     */
+    public CommandResult start(
+            long id, Actor actor, String digest, Set<LineWarning> confirmed, @Nullable String droppedSeen) {
+        CorrectionComparison comparison = findComparison(actor.scope(), id).orElse(null);
         return runCommand(id, actor, (tx, row) -> {
             String operator = actor.operator();
             if (operator != null && !permissions.hasRole(operator, OperatorPermissions.Role.APPROVER)) {
@@ -157,6 +225,15 @@ public record Batches(Transactions transactions, Cancellations cancellations, Op
                                 RejectionReason.WRONG_STATE,
                                 "confirm: the batch was already started with a different set of confirmed warnings");
             }
+            if (row.getOutdatedBy() != null) {
+                return reject(
+                        RejectionReason.OUTDATED,
+                        "this preview is outdated, because the newer batch " + row.getOutdatedBy()
+                                + " has some of its operation keys and has started; check this batch again for its other lines, or cancel it");
+            }
+            if (Corrections.isPending(tx, row)) {
+                return beingCorrected();
+            }
             if (operator == null && row.getNeedsApproval()) {
                 return reject(
                         RejectionReason.APPROVAL_REQUIRED,
@@ -170,6 +247,20 @@ public record Batches(Transactions transactions, Cancellations cancellations, Op
                                 + " uploaded this batch, but is no longer a reviewer;"
                                 + " cancel the batch, and have a current reviewer upload the file again if it is correct");
             }
+            if (row.getCorrectsId() != null) {
+                if (comparison == null || !comparison.isComplete()) {
+                    return reject(
+                            RejectionReason.WRONG_STATE, "the batch that this one corrects is still being checked");
+                }
+                if (droppedSeen != null
+                        && !droppedSeen.equals(comparison.summarize().dropped().digest())) {
+                    return reject(
+                            RejectionReason.DIGEST_MISMATCH,
+                            "the dropped lines have changed; review the preview again");
+                }
+                Corrections.replace(tx, row, comparison, Objects.requireNonNull(operator), droppedSeen != null);
+            }
+            NewerFiles.outdateOlderPreviews(tx, row);
             rejectUnconfirmedLines(tx, row, confirmed);
             row.setNeedsCount(true);
             row.setApprovedBy(operator);
@@ -237,6 +328,9 @@ public record Batches(Transactions transactions, Cancellations cancellations, Op
             if (actor.operator() == null && onlyOperatorMayResume(row)) {
                 return reject(RejectionReason.NOT_ALLOWED, "only an operator can resume this batch");
             }
+            if (Corrections.isPending(tx, row)) {
+                return beingCorrected();
+            }
             BatchRows.changeState(tx, row, BatchState.RUNNING, actor.name(), null);
             auditIfByOperator(tx, row, actor.operator(), OperatorActions.Kind.RESUME_BATCH, null);
             return null;
@@ -278,6 +372,14 @@ public record Batches(Transactions transactions, Cancellations cancellations, Op
                 return reject(
                         RejectionReason.NOT_ALLOWED,
                         "an operator uploaded this batch, so only an operator can check it again");
+            }
+            if (operator == null && row.getReplacedBy() != null) {
+                return reject(
+                        RejectionReason.NOT_ALLOWED,
+                        "a corrected file has replaced this batch, so only an operator can check it again");
+            }
+            if (Corrections.isPending(tx, row)) {
+                return beingCorrected();
             }
             if (!BatchRows.mayBeCheckedAgain(row)) {
                 return reject(
@@ -364,6 +466,12 @@ public record Batches(Transactions transactions, Cancellations cancellations, Op
         BatchPauseReason pause = row.getPause();
         return pause == BatchPauseReason.OPERATOR
                 || (pause == BatchPauseReason.MANY_FAILURES && row.getUploadedBy() != null);
+    }
+
+    private static CommandResult beingCorrected() {
+        return reject(
+                RejectionReason.BEING_CORRECTED,
+                "an operator has uploaded a corrected file for this batch; it must be approved or cancelled first");
     }
 
     private static CommandResult wrongState(BatchesRecord row, String wanted) {

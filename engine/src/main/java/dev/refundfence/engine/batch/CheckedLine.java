@@ -12,8 +12,10 @@ import dev.refundfence.engine.schema.tables.records.BatchLinesRecord;
 import dev.refundfence.engine.schema.tables.records.BatchVerdictsRecord;
 import dev.refundfence.engine.types.LineVerdict;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jooq.Condition;
+import org.jooq.Record1;
 import org.jooq.Records;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
@@ -55,6 +57,16 @@ record CheckedLine(BatchLinesRecord uploaded, BatchVerdictsRecord checked) {
                 .where(REFUND_JOBS.BATCH_ID.eq(batchId), REFUND_JOBS.BATCH_STATUS.eq(BatchRefunds.WITHDRAWN)));
         Condition isWithdrawn = BATCH_VERDICTS.VERDICT.eq(LineVerdict.WITHDRAWN).or(hasWithdrawnRefund);
         return read(tx, "PRIMARY", batchId, BATCH_VERDICTS.LINE.gt(afterLine).and(isWithdrawn), limit);
+    }
+
+    /** For each of these keys, the batch's first line that has it in the file. */
+    static List<CheckedLine> readFirstByKey(Tx tx, long batchId, List<String> keys) {
+        List<Integer> firstLines = tx.select(DSL.min(BATCH_LINES.LINE))
+                .from(BATCH_LINES.forceIndex("ix_batch_lines_key"))
+                .where(BATCH_LINES.BATCH_ID.eq(batchId), BATCH_LINES.OPERATION_KEY.in(keys))
+                .groupBy(BATCH_LINES.OPERATION_KEY)
+                .fetch(Record1::value1);
+        return read(tx, "PRIMARY", batchId, BATCH_VERDICTS.LINE.in(firstLines), firstLines.size());
     }
 
     private static List<CheckedLine> read(Tx tx, String index, long batchId, Condition which, int limit) {
@@ -99,6 +111,17 @@ record CheckedLine(BatchLinesRecord uploaded, BatchVerdictsRecord checked) {
         tx.update(BATCH_VERDICTS).set(change).where(isThisLine()).execute();
     }
 
+    /** Rejects the line for a warning that has come up since its batch was started. */
+    void storeUnconfirmed(Tx tx, LineWarning warning, String message) {
+        Set<LineWarning> warnings = LineWarning.split(checked.getWarnings());
+        warnings.add(warning);
+        tx.update(BATCH_VERDICTS)
+                .set(BATCH_VERDICTS.WARNINGS, LineWarning.join(warnings))
+                .where(isThisLine())
+                .execute();
+        storeRejected(tx, LineResult.NOT_CONFIRMED, message);
+    }
+
     private Condition isThisLine() {
         return BATCH_VERDICTS.BATCH_ID.eq(checked.getBatchId()).and(BATCH_VERDICTS.LINE.eq(checked.getLine()));
     }
@@ -110,6 +133,11 @@ record CheckedLine(BatchLinesRecord uploaded, BatchVerdictsRecord checked) {
 
     LineVerdict verdict() {
         return checked.getVerdict();
+    }
+
+    /** Whether the line was rejected because another line has its key. */
+    boolean repeatsKey() {
+        return LineResult.KEY_REPEATED.equals(checked.getCode());
     }
 
     /** Null if the line has no valid operation key. */

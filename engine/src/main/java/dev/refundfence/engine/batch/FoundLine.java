@@ -36,8 +36,10 @@ public record FoundLine(
         PAUSED,
         /** The batch has not been started. */
         NOT_APPROVED,
-        /** Another line with the same key takes precedence: either a line in a newer file, or an earlier line in this file. */
+        /** Another line takes precedence: one in a newer or corrected file, or an earlier line in this file with the same key. */
         REPLACED,
+        /** A corrected file has replaced the line's batch, and does not have the line. */
+        DROPPED,
         /** The batch was cancelled before the line's turn. */
         CANCELLED,
         /** The batch was started without confirming a warning of the line. */

@@ -58,6 +58,9 @@ public record LineResult(
     /** The code of a line that was left to a batch that lists its key too, and was started later. */
     public static final String IN_NEWER_FILE = "in_newer_file";
 
+    /** The code of a line that still waited for its turn when a corrected file replaced its batch. */
+    public static final String REPLACED = "replaced";
+
     /** The code of a line with a {@link LineWarning} that the start has not confirmed. */
     public static final String NOT_CONFIRMED = "not_confirmed";
 
@@ -67,6 +70,11 @@ public record LineResult(
     /** False if the line has no valid key, or shares it with another line or refund. Such a line cannot be withdrawn. */
     public boolean hasOwnKey() {
         return key != null && !sharesKey(verdict, code);
+    }
+
+    /** Whether the line was not submitted because a corrected file replaced its batch. */
+    public boolean isReplaced() {
+        return REPLACED.equals(code);
     }
 
     static boolean sharesKey(LineVerdict verdict, @Nullable String code) {

@@ -289,7 +289,7 @@ public record LineSearch(Transactions transactions) {
         FoundLine toFoundLine(SuccessorKeys.@Nullable Latest latest, @Nullable Listing current) {
             Refund refund = latest == null ? null : latest.lastRefund();
             Refund own = refund != null && isRequestedBy(refund) ? refund : null;
-            Position replacement = current != null && isReplacedBy(current) ? current.position() : null;
+            Position replacement = findReplacement(current);
             boolean isKeyTaken = refund != null && own == null;
             Status status;
             if (latest != null && latest.isWithdrawn()) {
@@ -298,6 +298,8 @@ public record LineSearch(Transactions transactions) {
                 status = Status.REQUESTED;
             } else if (replacement != null) {
                 status = Status.REPLACED;
+            } else if (batch.getReplacedBy() != null && row.verdict().mayBeOwed()) {
+                status = Status.DROPPED;
             } else if (refund == null && isWaiting()) {
                 status = batch.getState() == BatchState.PAUSED ? Status.PAUSED : Status.WAITING;
             } else {
@@ -313,6 +315,15 @@ public record LineSearch(Transactions transactions) {
                             : null,
                     status == Status.REPLACED ? replacement : null,
                     result.hasOwnKey() && !isKeyTaken);
+        }
+
+        private @Nullable Position findReplacement(@Nullable Listing current) {
+            Integer fixedIn = row.checked().getFixedInLine();
+            if (fixedIn != null) {
+                return new Position(batch.getReplacedBy(), fixedIn);
+            }
+            boolean hasLostItsKey = batch.getReplacedBy() != null && row.repeatsKey();
+            return current != null && !hasLostItsKey && isReplacedBy(current) ? current.position() : null;
         }
 
         /** A refund of 4.50 under the line's key is not the refund of a line of 45.00. */

@@ -65,6 +65,10 @@ public record PendingUploads(Transactions transactions) {
         }
     }
 
+    public boolean exists(String operator, String id) {
+        return transactions.read(tx -> tx.fetchExists(WAITING_FILES, isFile(operator, id), IS_EXPIRED.not()));
+    }
+
     /** Returns false if the operator has no such file. */
     public boolean delete(String operator, String id) {
         return deleteAll(isFile(operator, id));

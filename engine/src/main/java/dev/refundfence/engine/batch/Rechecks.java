@@ -46,17 +46,27 @@ final class Rechecks {
         // Lines that no second operator has approved keep their author, who must not approve them.
         String uploader = old.uploadedBy() != null && old.approvedBy() == null ? old.uploadedBy() : actor.operator();
         BatchesRecord row = BatchUploads.newRow(
-                tx, new BatchUploads.FileInfo(old.caller(), uploader, old.name(), old.header(), old.format()));
+                tx,
+                new BatchUploads.FileInfo(
+                        old.caller(), uploader, old.name(), old.header(), old.format(), old.export(), null));
         row.setState(BatchState.CHECKING);
         row.setSha256(locked.getSha256());
         row.setSourceId(sourceIdFor(locked));
         row.setSourceLine(0);
+        if (old.startedAt() != null) {
+            row.setWaitingFile(null);
+        }
         locked.setSha256(null);
         if (locked.getState() == BatchState.CHECKED) {
             BatchRows.changeToCancelled(
                     tx, locked, actor.name(), "the lines were moved to a new batch to be checked again");
         } else {
             locked.update();
+        }
+        if (old.correctsId() != null
+                && old.startedAt() == null
+                && Corrections.lockNewestVersion(tx, old.correctsId()).getId().equals(old.correctsId())) {
+            Corrections.attach(tx, row, old.correctsId());
         }
         row.insert();
         return tx.fetchSingle(BATCHES, BATCHES.ID.eq(row.getId()));
@@ -66,7 +76,7 @@ final class Rechecks {
     static boolean copyChunk(Transactions transactions, BatchesRecord recheck) {
         int after = recheck.getSourceLine();
         BatchesRecord source = transactions.read(tx -> tx.fetchSingle(BATCHES, BATCHES.ID.eq(recheck.getSourceId())));
-        List<BatchLinesRecord> unpaid = new UnpaidLines(transactions, source).readAfter(after);
+        List<UnpaidLines.Unpaid> unpaid = new UnpaidLines(transactions, source).readAfter(after);
         int next = after + UnpaidLines.LINES_PER_CHUNK;
         return transactions.write(tx -> {
             BatchesRecord row = Objects.requireNonNull(BatchRows.lock(tx, recheck.getId()));
@@ -74,8 +84,8 @@ final class Rechecks {
                 return false;
             }
             List<BatchLinesRecord> copies = new ArrayList<>();
-            for (BatchLinesRecord line : unpaid) {
-                copies.add(copy(line, row.getId(), row.getLineCount() + copies.size() + 1));
+            for (UnpaidLines.Unpaid each : unpaid) {
+                copies.add(copy(each.line().uploaded(), row.getId(), row.getLineCount() + copies.size() + 1));
             }
             Inserts.all(tx, copies);
             row.setLineCount(row.getLineCount() + copies.size());

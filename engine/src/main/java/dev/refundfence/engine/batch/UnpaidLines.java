@@ -2,7 +2,6 @@ package dev.refundfence.engine.batch;
 
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.refund.Refund;
-import dev.refundfence.engine.schema.tables.records.BatchLinesRecord;
 import dev.refundfence.engine.schema.tables.records.BatchesRecord;
 import dev.refundfence.engine.types.LineVerdict;
 import dev.refundfence.refund.RefundState;
@@ -41,7 +40,7 @@ record UnpaidLines(Transactions transactions, BatchesRecord batch) {
     record Count(int lines, boolean hasOpenRefund, Instant lastEndedAt) {}
 
     /** {@code endedAt}: when the line's refund ended unpaid; the batch's upload if it has no such refund. */
-    private record Unpaid(BatchLinesRecord line, Instant endedAt) {}
+    record Unpaid(CheckedLine line, Instant endedAt) {}
 
     private record Chunk(List<Unpaid> unpaid, boolean hasOpenRefund) {}
 
@@ -61,8 +60,8 @@ record UnpaidLines(Transactions transactions, BatchesRecord batch) {
     }
 
     /** The unpaid ones among the next {@link #LINES_PER_CHUNK} lines. */
-    List<BatchLinesRecord> readAfter(int line) {
-        return readChunk(line).unpaid().stream().map(Unpaid::line).toList();
+    List<Unpaid> readAfter(int line) {
+        return readChunk(line).unpaid();
     }
 
     private Chunk readChunk(int after) {
@@ -78,9 +77,10 @@ record UnpaidLines(Transactions transactions, BatchesRecord batch) {
                     SuccessorKeys.findLatest(tx, batch.getCaller(), CheckedLine.refundKeys(lines));
             List<Unpaid> unpaid = new ArrayList<>();
             boolean hasOpenRefund = false;
-            // A preview that is checked again keeps all of its lines, unless it has expired and is in the inbox.
-            boolean isPreview = batch.getStartedAt() == null && !batch.getNeedsCount();
-            NewerFiles newerFiles = isPreview ? NewerFiles.NONE : NewerFiles.read(tx, batch, lines);
+            // A preview that has expired or was replaced is in the inbox, like a started batch.
+            boolean isPreview = batch.getStartedAt() == null && !batch.getNeedsCount() && batch.getReplacedBy() == null;
+            NewerFiles newerFiles =
+                    isPreview ? NewerFiles.readForPreview(tx, batch, lines) : NewerFiles.read(tx, batch, lines);
             for (CheckedLine line : lines) {
                 SuccessorKeys.Latest latest = byKey.get(line.refundKey());
                 Refund refund = latest == null ? null : latest.lastRefund();
@@ -90,7 +90,7 @@ record UnpaidLines(Transactions transactions, BatchesRecord batch) {
                         ? endedAt(refund)
                         : Objects.requireNonNull(returnedAt.get(line.checked().getPaymentId()));
                 if (!isWithdrawn && !isPaidBy(refund, line) && !newerFiles.replace(line) && !isHandled(endedAt)) {
-                    unpaid.add(new Unpaid(line.uploaded(), endedAt));
+                    unpaid.add(new Unpaid(line, endedAt));
                 }
             }
             return new Chunk(unpaid, hasOpenRefund);

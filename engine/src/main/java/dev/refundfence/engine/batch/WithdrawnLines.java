@@ -5,11 +5,16 @@ import static dev.refundfence.engine.schema.Tables.BATCH_VERDICTS;
 
 import dev.refundfence.engine.db.Tx;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.jooq.Field;
 import org.jooq.Records;
+import org.jooq.impl.DSL;
 
 /**
  * Prevents the amount of a cancelled (withdrawn) line from being paid under another key. For example, an order's line is cancelled, and a
@@ -22,8 +27,15 @@ final class WithdrawnLines {
             "payment_id: another line for this payment was cancelled, and this line may include the cancelled amount;"
                     + " if money is still owed, refund it separately";
 
-    /** {@code key}: the line's key or a successor of it. */
-    record Line(long batchId, String paymentId, String key) {
+    /**
+     * A withdrawn line.
+     *
+     * @param paymentId the caller's or the provider's id of its payment
+     * @param key the line's key or a successor of it
+     * @param separateKeys likewise the keys of the payment's other lines in the same file, such as an order's other tickets. Empty if the
+     *     file only repeats a line that an earlier file has withdrawn
+     */
+    record Line(long batchId, String paymentId, String key, Set<String> separateKeys) {
 
         boolean mayBeIncludedIn(BatchLine.Request other) {
             return other.amountMinor() == null
@@ -33,24 +45,63 @@ final class WithdrawnLines {
 
     private WithdrawnLines() {}
 
-    /** The withdrawn lines of these payments, in all of the caller's batches. */
+    /**
+     * How many keys of a payment were withdrawn in other batches, and may be the same refund as the line with this key. The line gets
+     * {@link LineWarning#LINE_WITHDRAWN} if there are any.
+     */
+    static int countPossibleRepeats(List<Line> ofPayment, long batchId, String key) {
+        Set<String> separate = ofPayment.stream()
+                .filter(line -> line.separateKeys().contains(key))
+                .map(Line::key)
+                .collect(Collectors.toSet());
+        return Math.toIntExact(ofPayment.stream()
+                .filter(line -> line.batchId() != batchId && !separate.contains(line.key()))
+                .map(Line::key)
+                .distinct()
+                .count());
+    }
+
+    /** {@code wasPayable}: whether the check got as far as the line's payment, which it does not for a withdrawn key. */
+    private record Listed(long batchId, String paymentId, String key, boolean wasPayable) {}
+
+    /** The withdrawn lines of these payments, in all of the caller's batches. Each id may be the caller's or the provider's. */
     static List<Line> read(Tx tx, String caller, Collection<String> paymentIds) {
-        List<Line> lines = tx.selectDistinct(
-                        BATCH_VERDICTS.BATCH_ID, BATCH_VERDICTS.PAYMENT_ID, BATCH_VERDICTS.REFUND_KEY)
-                .from(BATCH_VERDICTS.forceIndex("ix_batch_verdicts_payment"))
-                .straightJoin(BATCHES)
-                .on(BATCHES.ID.eq(BATCH_VERDICTS.BATCH_ID))
-                .where(BATCH_VERDICTS.PAYMENT_ID.in(paymentIds), BATCHES.CALLER.eq(caller))
-                .fetch(Records.mapping(Line::new));
+        Set<Listed> listed = new HashSet<>(
+                readListed(tx, caller, "ix_batch_verdicts_payment", BATCH_VERDICTS.PAYMENT_ID, paymentIds));
+        listed.addAll(readListed(
+                tx, caller, "ix_batch_verdicts_provider_payment", BATCH_VERDICTS.PROVIDER_PAYMENT_ID, paymentIds));
         Map<String, SuccessorKeys.Latest> byKey = SuccessorKeys.findLatest(
-                tx, caller, lines.stream().map(Line::key).collect(Collectors.toSet()));
-        return lines.stream()
-                .<Line>mapMulti((line, withdrawn) -> {
-                    SuccessorKeys.Latest latest = Objects.requireNonNull(byKey.get(line.key()));
-                    if (latest.isWithdrawn()) {
-                        withdrawn.accept(new Line(line.batchId(), line.paymentId(), latest.key()));
-                    }
+                tx, caller, listed.stream().map(Listed::key).collect(Collectors.toSet()));
+        Function<Listed, SuccessorKeys.Latest> latest = line -> Objects.requireNonNull(byKey.get(line.key()));
+        Map<List<Object>, Set<String>> keysByFileAndPayment = listed.stream()
+                .collect(Collectors.groupingBy(
+                        line -> List.of(line.batchId(), line.paymentId()),
+                        Collectors.mapping(line -> latest.apply(line).key(), Collectors.toSet())));
+        Map<String, Long> firstBatchByKey = listed.stream()
+                .collect(Collectors.toMap(line -> latest.apply(line).key(), Listed::batchId, Math::min));
+        return listed.stream()
+                .filter(line -> latest.apply(line).isWithdrawn())
+                .map(line -> {
+                    String key = latest.apply(line).key();
+                    boolean isOriginal = line.wasPayable() || Objects.equals(firstBatchByKey.get(key), line.batchId());
+                    Set<String> keysInFile =
+                            Objects.requireNonNull(keysByFileAndPayment.get(List.of(line.batchId(), line.paymentId())));
+                    return new Line(line.batchId(), line.paymentId(), key, isOriginal ? keysInFile : Set.of());
                 })
                 .toList();
+    }
+
+    private static List<Listed> readListed(
+            Tx tx, String caller, String index, Field<String> idColumn, Collection<String> ids) {
+        return tx.selectDistinct(
+                        BATCH_VERDICTS.BATCH_ID,
+                        idColumn,
+                        BATCH_VERDICTS.REFUND_KEY,
+                        DSL.field(BATCH_VERDICTS.PROVIDER.isNotNull()))
+                .from(BATCH_VERDICTS.forceIndex(index))
+                .straightJoin(BATCHES)
+                .on(BATCHES.ID.eq(BATCH_VERDICTS.BATCH_ID))
+                .where(idColumn.in(ids), BATCHES.CALLER.eq(caller))
+                .fetch(Records.mapping(Listed::new));
     }
 }

@@ -50,7 +50,7 @@ import java.util.stream.IntStream;
 /** The real batches, dispatcher's queue and sends, over a provider that ignores keys and pays every send. */
 public final class BatchFixture implements AutoCloseable {
     public static final Actor ANN = Actor.operator(Scope.ALL, "ann");
-    static final Actor BOB = Actor.operator(Scope.ALL, "bob");
+    public static final Actor BOB = Actor.operator(Scope.ALL, "bob");
     static final Actor CALLER = Actor.caller(SHOP);
 
     // A provider that stores its rejections could not pay after a top-up.
@@ -61,7 +61,7 @@ public final class BatchFixture implements AutoCloseable {
             ProviderContract.Resend.REPLAYS_ACCEPTED));
 
     public final StoreFixture store = StoreFixture.shared();
-    final ScriptedGateway provider = new ScriptedGateway();
+    public final ScriptedGateway provider = new ScriptedGateway();
     public final Batches batches = store.engine.batches;
     final BatchReports reports = store.engine.batchReports;
     final ProviderControls controls = store.engine.providerControls;
@@ -120,17 +120,17 @@ public final class BatchFixture implements AutoCloseable {
     }
 
     /** A new runner, as after a restart. */
-    BatchRunner runner() {
+    public BatchRunner runner() {
         return engine().batchRunner;
     }
 
     /** A line for a registered payment. {@code minor}: null for all that is left. */
-    static BatchLine.Request line(String key, String paymentId, Long minor) {
+    public static BatchLine.Request line(String key, String paymentId, Long minor) {
         return new BatchLine.Request(new OperationKey(key), paymentId, minor, "EUR", null, null, Map.of());
     }
 
     /** A line that carries its payment of 100.00 EUR. */
-    static BatchLine.Request carrying(String key, String paymentId, String providerPaymentId, Long minor) {
+    public static BatchLine.Request carrying(String key, String paymentId, String providerPaymentId, Long minor) {
         var payment = new ValidPaymentRequest(
                 SHOP,
                 paymentId,
@@ -147,11 +147,23 @@ public final class BatchFixture implements AutoCloseable {
     }
 
     long upload(Actor by, List<BatchLine.Request> requests) {
+        return upload(by, requests, null);
+    }
+
+    /** A correction of this batch, uploaded by Ann and checked. */
+    long corrected(long id, List<BatchLine.Request> requests) {
+        long correction = upload(ANN, requests, id);
+        checkUploads();
+        return correction;
+    }
+
+    private long upload(Actor by, List<BatchLine.Request> requests, Long correctsId) {
         Iterator<BatchLine> lines = IntStream.range(0, requests.size())
                 .<BatchLine>mapToObj(i -> new BatchLine.Parsed(
                         i + 2L, List.of(requests.get(i).key().value()), requests.get(i)))
                 .iterator();
-        var file = new BatchUploads.FileInfo(SHOP, by.operator(), "festival.csv", List.of("operation_key"), ",");
+        var file = new BatchUploads.FileInfo(
+                SHOP, by.operator(), "festival.csv", List.of("operation_key"), ",", null, correctsId);
         return store.engine
                 .batchUploads
                 .upload(file, lines, Sha256.hex(requests.toString()))
@@ -234,7 +246,7 @@ public final class BatchFixture implements AutoCloseable {
     }
 
     /** One round of the dispatcher. Returns how many refunds it has admitted. */
-    int sendRound() {
+    public int sendRound() {
         List<Admissions.Work> admitted = admissions.admitDueWork();
         for (Admissions.Work work : admitted) {
             if (work instanceof Admissions.AdmittedRefund refund) {

@@ -82,6 +82,19 @@ class BatchRecoveryTest {
     }
 
     @Test
+    void reviews_after_data_loss_do_not_pause_the_batch_again() {
+        long id = shop.approved(tickets(15));
+        shop.runWithoutSends();
+
+        shop.store.recoverFromDataLoss();
+        shop.batches.resume(id, ANN);
+        shop.runAndSend();
+
+        assertThat(shop.batch(id).pause()).isNull();
+        assertThat(shop.sends()).isEqualTo(5);
+    }
+
+    @Test
     void refund_sent_before_data_loss_is_recorded_as_paid() {
         String payment = shop.store.payment();
         long id = shop.approved(List.of(line("k-1", payment, 6_000L)));

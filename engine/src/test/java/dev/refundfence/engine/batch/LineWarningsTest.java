@@ -46,7 +46,7 @@ class LineWarningsTest {
     private final BatchFixture shop = new BatchFixture();
 
     @ParameterizedTest
-    @EnumSource(LineWarning.class)
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "LINE_WITHDRAWN") // SeveralFilesTest covers that one.
     void confirming_one_kind_of_warning_does_not_confirm_other_kinds(LineWarning confirmed) {
         String paidInDashboard = shop.store.payment();
         refundInDashboard(paidInDashboard, "by-support", 2_000);

@@ -8,11 +8,15 @@ import static dev.refundfence.engine.batch.BatchFixture.tickets;
 import static dev.refundfence.engine.schema.Tables.OPERATION_KEYS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.Refunds;
+import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.intake.Canceller;
 import dev.refundfence.refund.CancellationResult;
+import dev.refundfence.refund.Fence;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -34,11 +38,14 @@ class SeveralFilesTest {
         long wrong = shop.cancelledWithItsFirstLinesQueued(List.of(ticket("k-1", 4_500L)));
         shop.batches.markHandled(Scope.ALL, wrong, "ann", 1, "wrong amount");
 
-        shop.start(right, BOB);
+        Batches.CommandResult result = shop.start(right, BOB);
         shop.runAndSend();
 
+        assertThat(result).isInstanceOf(Batches.CommandResult.Rejected.class);
         assertThat(shop.sends()).isZero();
-        assertThat(shop.batch(right).unhandledLines()).isOne();
+        assertThat(shop.batches.listPausedOrAwaitingApproval(Scope.ALL, 10))
+                .extracting(Batch::outdatedBy)
+                .containsExactly(wrong);
     }
 
     @Test
@@ -183,6 +190,72 @@ class SeveralFilesTest {
 
         shop.runAndSend();
         assertThat(shop.batch(id).unhandledLines()).isEqualTo(2);
+    }
+
+    @Test
+    void outdated_preview_keeps_only_the_lines_that_the_newer_batch_lacks() {
+        long old = shop.checked(BatchFixture.CALLER, tickets(2));
+        shop.approved(List.of(ticket("k-1", 450L)));
+
+        assertThat(shop.start(old, BatchFixture.CALLER))
+                .isInstanceOfSatisfying(
+                        Batches.CommandResult.Rejected.class,
+                        rejected -> assertThat(rejected.reason()).isEqualTo(Batches.RejectionReason.OUTDATED));
+        assertThat(shop.lines(shop.checkedAgain(old, BatchFixture.CALLER)))
+                .extracting(LineResult::key)
+                .containsExactly("k-2");
+    }
+
+    @Test
+    void line_for_the_payment_of_a_cancelled_line_needs_confirmation() {
+        withdrawals.withdrawLine(Scope.ALL, shop.checked(ANN, List.of(ticket("nov-1", 2_000L))), 1, "ann", "voucher");
+
+        // The payment is not registered yet, and this file knows only the provider's ID.
+        long renamed = shop.approved(List.of(carrying("november-1", "debit-1", "debit-1", 2_000L)));
+        shop.runAndSend();
+        assertThat(shop.sends()).isZero();
+
+        shop.confirm(shop.checkedAgain(renamed, ANN), BOB, Set.of(LineWarning.LINE_WITHDRAWN));
+        shop.runAndSend();
+        assertThat(shop.payouts("november-1")).isOne();
+    }
+
+    @Test
+    void confirmation_does_not_cover_a_line_that_is_cancelled_after_the_preview() {
+        long first = shop.checked(ANN, List.of(ticket("nov-1", 2_000L), ticket("nov-2", 3_000L)));
+        withdrawals.withdrawLine(Scope.ALL, first, 1, "ann", "voucher");
+        long renamed = shop.checked(ANN, List.of(ticket("november-2", 3_000L)));
+        shop.confirm(renamed, BOB);
+
+        withdrawals.withdrawLine(Scope.ALL, first, 2, "ann", "voucher");
+        shop.runAndSend();
+
+        assertThat(shop.sends()).isZero();
+        assertThat(shop.lines(renamed)).extracting(LineResult::code).containsExactly(LineResult.NOT_CONFIRMED);
+        assertThat(shop.batch(renamed).unhandledLines()).isOne();
+    }
+
+    @Test
+    void other_ticket_in_the_file_of_a_cancelled_line_needs_no_confirmation() {
+        long first = shop.checked(ANN, List.of(ticket("k-1", 2_000L), ticket("k-2", 3_000L)));
+        withdrawals.withdrawLine(Scope.ALL, first, 1, "ann", "voucher");
+
+        shop.approved(List.of(ticket("k-2", 3_000L)));
+        shop.runAndSend();
+
+        assertThat(shop.payouts("k-2")).isOne();
+    }
+
+    @Test
+    void line_whose_refund_came_back_says_so() {
+        long id = shop.approved(tickets(1));
+        shop.runWithoutSends();
+
+        Fence fence = shop.store.claimed(shop.job("k-1"));
+        shop.store.callAndWrite(fence, NextAction.SEND, StoreFixture.succeeded(fence));
+        shop.store.returned(fence.jobId());
+
+        assertThat(shop.lines(id).getFirst().message()).contains("the money came back");
     }
 
     private static BatchLine.Request ticket(String key, Long minor) {

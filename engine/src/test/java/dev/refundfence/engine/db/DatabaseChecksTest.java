@@ -102,10 +102,10 @@ class DatabaseChecksTest {
                     + " installed_by, execution_time, success) VALUES (%d, '%s', 'later', 'SQL', 'later.sql', 'x', 1, %d)";
 
             // A newer build's migration has broken off, and is then repeated.
-            newer.asOwner(applied.formatted(98, "3.99", 0));
+            newer.asOwner(applied.formatted(98, "4.99", 0));
             assertThatCode(startAndMigration.getFirst()).doesNotThrowAnyException();
             newer.asOwner("DELETE FROM flyway_schema_history WHERE success = 0");
-            newer.asOwner(applied.formatted(98, "3.99", 1));
+            newer.asOwner(applied.formatted(98, "4.99", 1));
             startAndMigration.forEach(step -> assertThatCode(step).doesNotThrowAnyException());
 
             newer.asOwner(applied.formatted(99, "77", 1));

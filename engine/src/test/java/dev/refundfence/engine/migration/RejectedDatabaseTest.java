@@ -25,7 +25,7 @@ class RejectedDatabaseTest {
             2 | UPDATE flyway_schema_history SET checksum = 1 WHERE version = 2   | a migration 2 that differs
             2 | UPDATE flyway_schema_history SET success = 0 WHERE version = 2    | has failed halfway
             2 | INSERT INTO cases VALUES (1, '', '', 1, 1, 'odd', 1, '', NOW(), 0) | cases.reason has the value 'odd'
-            3 | UPDATE flyway_schema_history SET version = 4                      | a newer version of Refund Fence
+            3 | UPDATE flyway_schema_history SET version = 77                     | a newer version of Refund Fence
             3 | ALTER TABLE cases DROP accepted; DROP INDEX ix_batches_count ON batches | column cases.accepted, index batches.ix_batches_count
             3 | DROP TABLE flyway_schema_history                                  | flyway_schema_history is missing
             3 | DELETE FROM flyway_schema_history; DELETE FROM payments           | holds no payments. If an earlier version's first migrate

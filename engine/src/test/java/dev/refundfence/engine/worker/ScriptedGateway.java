@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 /** A provider that ignores idempotency keys and pays every send, so that a second send is visible. */
 public final class ScriptedGateway implements ProviderGateway {
     private final List<String> requests = new CopyOnWriteArrayList<>();
-    private final List<String> movements = new CopyOnWriteArrayList<>();
+    private final List<SendRequest> movements = new CopyOnWriteArrayList<>();
     private final Queue<Function<SendRequest, ProviderResult>> script = new ConcurrentLinkedQueue<>();
     private final String account;
     private volatile ProviderContract contract;
@@ -71,7 +71,14 @@ public final class ScriptedGateway implements ProviderGateway {
 
     /** How many times the provider has paid a refund with this idempotency key. */
     public long movements(String providerKey) {
-        return movements.stream().filter(providerKey::equals).count();
+        return movements.stream()
+                .filter(send -> send.providerKey().value().equals(providerKey))
+                .count();
+    }
+
+    /** The sends that the provider has paid, in order. */
+    public List<SendRequest> movements() {
+        return movements;
     }
 
     /** Scripts the result of the next call, send or lookup. */
@@ -129,7 +136,7 @@ public final class ScriptedGateway implements ProviderGateway {
     }
 
     public ProviderResult carryOut(SendRequest send) {
-        movements.add(send.providerKey().value());
+        movements.add(send);
         return done(send);
     }
 

@@ -4,6 +4,7 @@ import static dev.refundfence.app.desk.page.Messages.message;
 
 import dev.refundfence.app.desk.page.CurrentUser;
 import dev.refundfence.engine.batch.Batch;
+import dev.refundfence.engine.batch.FileChanges;
 import dev.refundfence.engine.batch.FoundLine;
 import dev.refundfence.engine.batch.LineResult;
 import dev.refundfence.engine.types.BatchState;
@@ -21,15 +22,27 @@ final class BatchBadges {
     public Badge ofBatch(Batch batch, CurrentUser user) {
         BatchState state =
                 batch.state() == BatchState.RUNNING && user.inRecoveryMode() ? BatchState.PAUSED : batch.state();
-        boolean waitsForShop = state == BatchState.CHECKED && !batch.needsApproval();
+        if (batch.replacedBy() != null) {
+            return new Badge(message("batch.replaced"), "");
+        }
         return new Badge(
-                waitsForShop ? message("batch.waits_for_caller") : message("batch_state." + state.word()),
+                message(state == BatchState.CHECKED ? previewKey(batch) : "batch_state." + state.word()),
                 switch (state) {
                     case UPLOADING, CHECKING, RUNNING -> "busy";
                     case CHECKED, PAUSED -> "warn";
                     case FINISHED -> "good";
                     case CANCELLED -> "";
                 });
+    }
+
+    private static String previewKey(Batch batch) {
+        if (batch.outdatedBy() != null) {
+            return "batch.outdated";
+        }
+        if (batch.hasNothingToApprove()) {
+            return "batch.nothing_to_refund";
+        }
+        return batch.needsApproval() ? "batch_state.checked" : "batch.waits_for_caller";
     }
 
     /** For a line that has no refund. */
@@ -39,7 +52,7 @@ final class BatchBadges {
                 message("line_status." + status.word()),
                 switch (status) {
                     case WAITING -> "busy";
-                    case PAUSED, NOT_CONFIRMED, CANCELLED -> "warn";
+                    case PAUSED, NOT_CONFIRMED, DROPPED, CANCELLED -> "warn";
                     case REJECTED -> "bad";
                     case REQUESTED, NOT_APPROVED, REPLACED, WITHDRAWN, ALREADY_REFUNDED, LEFT_OUT -> "";
                 });
@@ -49,6 +62,9 @@ final class BatchBadges {
     public @Nullable Badge ofRow(Batch batch, LineResult line) {
         if (line.outcome() == LineResult.Outcome.WITHDRAWN) {
             return new Badge(message("verdict.withdrawn"), "");
+        }
+        if (line.isReplaced()) {
+            return new Badge(message("batch.line_replaced"), "");
         }
         if (isRejected(line)) {
             return new Badge(message("verdict.rejected"), "bad");
@@ -67,8 +83,15 @@ final class BatchBadges {
                 });
     }
 
+    /** Such as "3 lines, €45.00". A rejected line may have no amount. */
+    public String sumOf(FileChanges.Dropped dropped, CurrentUser user) {
+        return dropped.amounts().isEmpty()
+                ? message("changes.lines", dropped.lines())
+                : message("batch.warning_sum", dropped.lines(), user.sums(dropped.amounts()));
+    }
+
     public boolean isRejected(LineResult line) {
-        return line.outcome() == LineResult.Outcome.REJECTED;
+        return line.outcome() == LineResult.Outcome.REJECTED && !line.isReplaced();
     }
 
     public boolean isWithdrawn(LineResult line) {

@@ -4,6 +4,7 @@ import static dev.refundfence.app.desk.page.Messages.message;
 
 import dev.refundfence.app.batch.BatchFileService;
 import dev.refundfence.app.batch.BatchFileService.Received;
+import dev.refundfence.app.batch.ExportMapping;
 import dev.refundfence.app.batch.ExportSummary;
 import dev.refundfence.app.batch.InvalidFileException;
 import dev.refundfence.app.batch.MappingError;
@@ -17,6 +18,7 @@ import dev.refundfence.app.desk.page.Messages;
 import dev.refundfence.app.desk.page.Notice;
 import dev.refundfence.app.operator.CallerScoped;
 import dev.refundfence.app.settings.RefundsProperties;
+import dev.refundfence.core.Caller;
 import dev.refundfence.engine.batch.Batch;
 import dev.refundfence.engine.batch.BatchUploads.Uploaded;
 import dev.refundfence.engine.batch.Batches;
@@ -31,8 +33,10 @@ import jakarta.servlet.http.Part;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 import org.springframework.security.access.prepost.PreAuthorize;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -50,6 +54,8 @@ public class BatchFileController {
 
     public static final String UPLOAD_PATH = "/desk/batches/upload";
     public static final String COLUMNS_PATH = "/desk/batches/columns";
+
+    private static final int SUGGESTED_OCCASIONS = 20;
 
     private final BatchFileService files;
     private final Batches batches;
@@ -73,8 +79,9 @@ public class BatchFileController {
     @GetMapping("/desk/batches/new")
     @PreAuthorize("hasRole('VIEWER')")
     @CallerScoped
-    String form(Scope scope, Model model) {
-        model.addAttribute("callers", callers.stream().filter(scope::includes).toList());
+    String form(Scope scope, @RequestParam @Nullable Long corrects, Model model) {
+        model.addAttribute("callers", callers.stream().filter(scope::includes).toList())
+                .addAttribute("corrected", findCorrected(scope, corrects, null));
         return "batch-upload";
     }
 
@@ -83,38 +90,55 @@ public class BatchFileController {
     @CallerScoped
     String upload(
             @RequestParam String caller,
+            @RequestParam @Nullable Long corrects,
             HttpServletRequest request,
             CurrentUser user,
             Model model,
             RedirectAttributes redirect)
             throws IOException, ServletException {
+        findCorrected(user.scope(), corrects, caller);
         Part file = DeskRequests.uploadedFile(request);
         if (file == null || file.getSubmittedFileName() == null) {
             throw DeskProblem.DESK_FORM.exception("batch_upload.no_file");
         }
         try (InputStream bytes = file.getInputStream()) {
-            return switch (files.uploadOrKeep(caller, user.name(), file.getSubmittedFileName(), bytes)) {
+            return switch (files.uploadOrKeep(caller, user.name(), file.getSubmittedFileName(), bytes, corrects)) {
                 case Received.Stored(Uploaded uploaded) -> redirectToBatch(uploaded, redirect);
                 case Received.Waiting(String fileId) ->
-                    "redirect:" + COLUMNS_PATH + "?file=" + fileId + "&caller=" + CurrentUser.encode(caller);
+                    "redirect:" + COLUMNS_PATH + "?file=" + fileId + "&caller=" + CurrentUser.encode(caller)
+                            + (corrects == null ? "" : "&corrects=" + corrects);
             };
         } catch (InvalidFileException rejected) {
             model.addAttribute("caller", caller).addAttribute(Notice.ATTRIBUTE, notice(rejected));
-            return form(user.scope(), model);
+            return form(user.scope(), corrects, model);
         }
     }
 
+    /** Preselects what was chosen for this file before, or else for the batch that it corrects. */
     @GetMapping(COLUMNS_PATH)
     @PreAuthorize("hasRole('VIEWER')")
     @CallerScoped
-    String askForColumns(@RequestParam String file, @RequestParam String caller, CurrentUser user, Model model)
+    String askForColumns(
+            @RequestParam String file,
+            @RequestParam String caller,
+            @RequestParam @Nullable Long corrects,
+            CurrentUser user,
+            Model model)
             throws IOException {
-        ExportSummary export = files.summarizeWaitingFile(caller, user.name(), file, null)
+        Batch corrected = findCorrected(user.scope(), corrects, caller);
+        ExportMapping earlier = findPreview(user, file)
+                .or(() -> Optional.ofNullable(corrected))
+                .flatMap(files::findMapping)
+                .orElse(null);
+        ExportSummary export = files.summarizeWaitingFile(
+                        caller, user.name(), file, earlier == null ? null : earlier.statusColumn())
                 .orElseThrow(BatchFileController::fileIsGone);
         ProviderGateway guessed = providers.find(export.guess().provider());
         boolean needsCaptured =
                 guessed != null && !guessed.contract().capabilities().readsPayment();
-        return columnsPage(file, caller, export, ColumnsForm.preselect(export, needsCaptured), model);
+        ColumnsForm form =
+                earlier == null ? ColumnsForm.preselect(export, needsCaptured) : ColumnsForm.of(earlier, export);
+        return columnsPage(user.scope(), file, caller, export, form, model.addAttribute("corrected", corrected));
     }
 
     /** Makes the waiting file a batch, or deletes it if {@code discard} is set. Otherwise the form is shown again, with what was entered. */
@@ -124,6 +148,7 @@ public class BatchFileController {
     String takeColumns(
             @RequestParam String file,
             @RequestParam String caller,
+            @RequestParam @Nullable Long corrects,
             @RequestParam(defaultValue = "false") boolean discard,
             ColumnsForm form,
             CurrentUser user,
@@ -137,30 +162,60 @@ public class BatchFileController {
             Notice.flashSuccess(redirect, message("export.discarded"));
             return "redirect:/desk/batches/new";
         }
+        Batch corrected = findCorrected(user.scope(), corrects, caller);
+        findPreview(user, file);
+        // Another occasion would give every line a new key.
+        ExportMapping mapping = form.toMapping(corrected == null ? null : corrected.occasion());
         Notice notice;
         if (!form.hasSeenStatuses() || form.lacksStatuses()) {
             notice = Notice.rejection(message("export.tick_statuses"));
         } else {
             try {
                 return redirectToBatch(
-                        files.uploadWaitingFile(caller, user.name(), file, form.toMapping())
+                        files.uploadWaitingFile(caller, user.name(), file, mapping, corrects)
                                 .orElseThrow(BatchFileController::fileIsGone),
                         redirect);
             } catch (InvalidFileException rejected) {
                 notice = notice(rejected);
             }
         }
-        ExportSummary export = files.summarizeWaitingFile(
-                        caller, user.name(), file, form.toMapping().statusColumn())
+        ExportSummary export = files.summarizeWaitingFile(caller, user.name(), file, mapping.statusColumn())
                 .orElseThrow(BatchFileController::fileIsGone);
-        return columnsPage(file, caller, export, form, model.addAttribute(Notice.ATTRIBUTE, notice));
+        return columnsPage(
+                user.scope(),
+                file,
+                caller,
+                export,
+                form,
+                model.addAttribute(Notice.ATTRIBUTE, notice).addAttribute("corrected", corrected));
     }
 
-    private String columnsPage(String file, String caller, ExportSummary export, ColumnsForm form, Model model) {
+    /** The batch that was already made of this file. Throws if it is too late to change that batch's columns. */
+    private Optional<Batch> findPreview(CurrentUser user, String file) {
+        Optional<Batch> preview = batches.findByWaitingFile(user.scope(), file);
+        if (preview.isPresent() && !files.canChangeColumns(user.name(), preview.get())) {
+            throw fileIsGone();
+        }
+        return preview;
+    }
+
+    /** Null if {@code id} is null. Throws if the user has no such batch, or if it does not belong to a given {@code caller}. */
+    private @Nullable Batch findCorrected(Scope scope, @Nullable Long id, @Nullable String caller) {
+        return id == null
+                ? null
+                : batches.find(scope, id)
+                        .filter(batch ->
+                                caller == null || batch.caller().value().equals(caller))
+                        .orElseThrow(() -> DeskProblem.DESK_NOT_FOUND.exception("obstacle.not_found"));
+    }
+
+    private String columnsPage(
+            Scope scope, String file, String caller, ExportSummary export, ColumnsForm form, Model model) {
         model.addAttribute("file", file)
                 .addAttribute("caller", caller)
                 .addAttribute("export", export)
                 .addAttribute("form", form)
+                .addAttribute("occasions", batches.listOccasions(scope, new Caller(caller), SUGGESTED_OCCASIONS))
                 .addAttribute("providers", new TreeSet<>(providers.names()))
                 .addAttribute("hasSellers", providers.anySupportsSellers())
                 .addAttribute("registered", ColumnsForm.REGISTERED);

@@ -2,6 +2,7 @@ package dev.refundfence.app.desk.batch;
 
 import static dev.refundfence.app.desk.page.Messages.message;
 
+import dev.refundfence.app.batch.BatchFileService;
 import dev.refundfence.app.desk.page.CurrentUser;
 import dev.refundfence.app.desk.page.DeskProblem;
 import dev.refundfence.app.desk.page.Labels;
@@ -60,14 +61,20 @@ class BatchPagesController {
 
     private final Batches batches;
     private final BatchReports reports;
+    private final BatchFileService files;
     private final ProviderService providers;
     private final ProviderControls providerControls;
 
     BatchPagesController(
-            Batches batches, BatchReports reports, ProviderService providers, ProviderControls providerControls) {
+            Batches batches,
+            BatchReports reports,
+            BatchFileService files,
+            ProviderService providers,
+            ProviderControls providerControls) {
         this.providerControls = providerControls;
         this.batches = batches;
         this.reports = reports;
+        this.files = files;
         this.providers = providers;
     }
 
@@ -116,7 +123,16 @@ class BatchPagesController {
     ModelAndView show(@RequestParam long id, @RequestParam(defaultValue = "false") boolean still, CurrentUser user) {
         Batch batch = findOrThrow(user.scope(), id);
         if (batch.digest() != null && batch.startedAt() == null) {
-            return previewPage(reports.preview(id)).addObject("view", new BatchView(batch, user));
+            BatchView view = viewOf(batch, user);
+            return previewPage(reports.preview(id))
+                    .addObject("view", view)
+                    .addObject(
+                            "canChangeColumns", view.isCurrentPreview() && files.canChangeColumns(user.name(), batch))
+                    .addObject(
+                            "changes",
+                            view.isCurrentPreview()
+                                    ? batches.compare(user.scope(), id).orElse(null)
+                                    : null);
         }
         ModelAndView page = progressPage("batch", batch, user);
         if (batch.pause() == BatchPauseReason.LOW_BALANCE && batch.note() != null) {
@@ -145,13 +161,18 @@ class BatchPagesController {
         return progressPage("batch-parts :: live", batch, user);
     }
 
+    private BatchView viewOf(Batch batch, CurrentUser user) {
+        return new BatchView(
+                batch, batches.findCorrection(user.scope(), batch.id()).orElse(null), user);
+    }
+
     private static String stateToken(Batch batch, CurrentUser user) {
         return batch.state() + "-" + batch.changedAt().toEpochMilli() + "-" + (batch.endedAt() != null) + "-"
                 + (batch.unhandledLines() > 0) + "-" + user.inRecoveryMode();
     }
 
     private ModelAndView progressPage(String view, Batch batch, CurrentUser user) {
-        ModelAndView page = new ModelAndView(view, "batch", batch).addObject("view", new BatchView(batch, user));
+        ModelAndView page = new ModelAndView(view, "batch", batch).addObject("view", viewOf(batch, user));
         Progress progress = reports.progress(batch.id());
         if (batch.startedAt() == null) {
             return page.addObject("checkEndsAt", progress.expectedEnd());
@@ -240,24 +261,27 @@ class BatchPagesController {
     @PreAuthorize("hasRole('VIEWER')")
     @CallerScoped
     String confirmApproval(
-            Scope scope,
             @RequestParam long id,
             @RequestParam(defaultValue = "") Set<LineWarning> confirm,
+            @RequestParam @Nullable String dropped,
+            CurrentUser user,
             Model model) {
-        Batch batch = findOrThrow(scope, id);
-        if (batch.state() != BatchState.CHECKED) {
+        Batch batch = findOrThrow(user.scope(), id);
+        if (!viewOf(batch, user).isCurrentPreview()) {
             return redirectToBatch(id);
         }
         List<Total> totals = reports.preview(id).totals();
         model.addAttribute("batch", batch)
                 .addAttribute("confirmed", confirm)
+                .addAttribute("changes", batches.compare(user.scope(), id).orElse(null))
+                .addAttribute("droppedSeen", dropped)
                 .addAttribute("warnings", LineSum.byWarning(totals))
                 .addAttribute("paid", LineSum.paid(totals, confirm))
                 .addAttribute("unconfirmed", LineSum.unconfirmed(totals, confirm));
         return "batch-approve";
     }
 
-    /** A line is paid only if {@code confirm} has all of its warnings. */
+    /** A line is paid only if {@code confirm} has all of its warnings. {@code dropped} confirms the lines that a correction lacks. */
     @PostMapping("/desk/batch/approve")
     @PreAuthorize("hasRole('APPROVER')")
     @CallerScoped
@@ -265,9 +289,10 @@ class BatchPagesController {
             @RequestParam long id,
             @RequestParam String digest,
             @RequestParam(defaultValue = "") Set<LineWarning> confirm,
+            @RequestParam @Nullable String dropped,
             CurrentUser user,
             RedirectAttributes redirect) {
-        CommandResult result = batches.start(id, Actor.operator(user.scope(), user.name()), digest, confirm);
+        CommandResult result = batches.start(id, Actor.operator(user.scope(), user.name()), digest, confirm, dropped);
         boolean isColleagues = result instanceof CommandResult.Done(Batch batch)
                 && !user.name().equals(batch.approvedBy());
         return redirectWithNotice(

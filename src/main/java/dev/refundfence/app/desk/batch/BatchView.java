@@ -4,9 +4,28 @@ import dev.refundfence.app.desk.page.CurrentUser;
 import dev.refundfence.engine.batch.Batch;
 import dev.refundfence.engine.types.BatchPauseReason;
 import dev.refundfence.engine.types.BatchState;
+import org.jspecify.annotations.Nullable;
 
-/** What a batch's pages say about its state, and which actions they offer to the user. */
-record BatchView(Batch batch, CurrentUser user) {
+/**
+ * What a batch's pages say about its state, and which actions they offer to the user.
+ *
+ * @param correction the batch's corrected file that is being checked or awaits approval; null if there is none
+ */
+record BatchView(Batch batch, @Nullable Batch correction, CurrentUser user) {
+
+    /** Whether the preview can be started as it is. */
+    public boolean isCurrentPreview() {
+        return awaitsStart() && batch.outdatedBy() == null && correction == null;
+    }
+
+    public boolean canCorrect() {
+        boolean isDiscardedPreview = isCancelled() && batch.startedAt() == null && batch.unhandledLines() == 0;
+        return user.hasRole("reviewer")
+                && batch.digest() != null
+                && batch.replacedBy() == null
+                && correction == null
+                && !isDiscardedPreview;
+    }
 
     public boolean isChecking() {
         return batch.state() == BatchState.CHECKING;
@@ -53,6 +72,7 @@ record BatchView(Batch batch, CurrentUser user) {
 
     public boolean canResume() {
         return canChange()
+                && correction == null
                 && switch (batch.pause()) {
                     case null -> false;
                     case LOW_BALANCE, DAILY_LIMIT -> false;

@@ -61,6 +61,35 @@ record ColumnsForm(
                 null);
     }
 
+    /** The choices that were made for an earlier batch. What that upload left to its default is detected in this file. */
+    static ColumnsForm of(ExportMapping earlier, ExportSummary export) {
+        boolean isRegistered = earlier.provider() == null || earlier.provider().isBlank();
+        String amount = requireNonNullElse(earlier.amount(), "");
+        boolean isAll = amount.equalsIgnoreCase("all");
+        String kindOfOtherAmount = amount.isBlank() ? "column" : "fixed";
+        List<String> statuses =
+                earlier.statuses() == null ? null : List.of(earlier.statuses().split(",", -1));
+        return new ColumnsForm(
+                earlier.occasion(),
+                isRegistered ? REGISTERED : earlier.provider(),
+                isRegistered ? earlier.paymentIdColumn() : earlier.providerPaymentIdColumn(),
+                isAll ? "all" : kindOfOtherAmount,
+                isAll ? null : amount,
+                earlier.amountColumn(),
+                earlier.currency(),
+                earlier.currencyColumn(),
+                earlier.capturedColumn(),
+                earlier.itemColumn(),
+                export.statusColumn(),
+                statuses == null ? null : export.statusColumn(),
+                statuses,
+                earlier.reason(),
+                earlier.seller(),
+                earlier.sellerColumn(),
+                requireNonNullElse(earlier.orderNumberColumn(), export.guess().orderNumberColumn()),
+                earlier.customerColumn());
+    }
+
     /** Whether the ticked statuses are those of the chosen column. If not, the uploader has yet to see that column's values. */
     boolean hasSeenStatuses() {
         return !hasStatusColumn() || requireNonNullElse(statusColumn, "").equals(shownStatusColumn);
@@ -75,14 +104,17 @@ record ColumnsForm(
     }
 
     public boolean isTicked(ExportSummary.Status status) {
-        return hasSeenStatuses() ? statuses != null && statuses.contains(status.word()) : !status.isLeftOutByDefault();
+        return hasSeenStatuses()
+                ? statuses != null && (statuses.contains(status.word()) || statuses.contains(status.asWritten()))
+                : !status.isLeftOutByDefault();
     }
 
-    ExportMapping toMapping() {
+    /** {@code keptOccasion} replaces the form's, unless it is null. */
+    ExportMapping toMapping(@Nullable String keptOccasion) {
         boolean isRegistered = REGISTERED.equals(provider);
         String fixedAmount = "fixed".equals(amountKind) ? amount : null;
         return new ExportMapping(
-                requireNonNullElse(occasion, ""),
+                keptOccasion == null ? requireNonNullElse(occasion, "") : keptOccasion,
                 isRegistered ? null : provider,
                 isRegistered ? null : idColumn,
                 isRegistered ? idColumn : null,

@@ -193,11 +193,23 @@ class Inbox implements InboxGauge.Source {
                 "approve batch " + batch.id(),
                 1,
                 InboxStep.APPROVE,
-                message("inbox.batch_waits", batch.name()),
+                message(previewTitleKey(batch), title(batch)),
                 message("inbox.batch_lines", batch.lines(), uploader),
                 link(batch),
                 batch.uploadedBy(),
                 batch.createdAt());
+    }
+
+    private static String previewTitleKey(Batch batch) {
+        if (batch.outdatedBy() != null) {
+            return "batch.inbox_outdated";
+        }
+        return batch.hasNothingToApprove() ? "batch.inbox_only_rejected" : "inbox.batch_waits";
+    }
+
+    private static String title(Batch batch) {
+        String occasion = batch.occasion();
+        return occasion == null ? batch.name() : message("batch.with_occasion", batch.name(), occasion);
     }
 
     private static Task paused(Batch batch) {
@@ -206,7 +218,7 @@ class Inbox implements InboxGauge.Source {
                 "paused batch " + batch.id() + " " + batch.changedAt(),
                 1,
                 InboxStep.CHECK,
-                message("inbox.batch_paused", batch.name()),
+                message("inbox.batch_paused", title(batch)),
                 Labels.pauseTitle(batch),
                 link(batch),
                 null,
@@ -219,7 +231,7 @@ class Inbox implements InboxGauge.Source {
                 "unpaid batch " + batch.id(),
                 batch.unhandledLines(),
                 InboxStep.CHECK,
-                message("inbox.batch_unpaid", batch.name()),
+                message("inbox.batch_unpaid", title(batch)),
                 message("batch.unhandled", batch.unhandledLines()),
                 link(batch),
                 null,

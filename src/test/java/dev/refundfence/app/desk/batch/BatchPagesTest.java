@@ -153,6 +153,22 @@ class BatchPagesTest {
     }
 
     @Test
+    void outdated_preview_stays_in_the_inbox_and_cannot_be_approved() {
+        check();
+        DeskClient.Page preview = bob.open(page);
+        var request =
+                new BatchLine.Request(new OperationKey("k-" + payment), payment, 100L, "EUR", null, null, Map.of());
+        long newer = upload("newer", List.of(new BatchLine.Parsed(2, List.of(payment), request)));
+        check(newer);
+        bob.open("/desk/batch?id=" + newer).send("/desk/batch/approve");
+
+        assertThat(preview.send("/desk/batch/approve").text())
+                .contains("The batch was not approved", "This preview is outdated")
+                .doesNotContain("€15.00");
+        assertThat(bob.open("/desk").text()).contains(payment + ".csv is outdated");
+    }
+
+    @Test
     void uploader_cannot_approve_own_batch() {
         check();
         assertThat(ann.open(page).send("/desk/batch/approve").text()).contains("The batch was not approved");

@@ -179,6 +179,7 @@ class DeskBatchIT {
             assertThat(ann.text()).contains("Select the statuses", "true 12 lines false 1 line");
             awaitText(ann.toggle("false").press("Check and show the preview"), "Already requested");
             assertThat(ann.text()).contains("Already requested 12", "Excluded 1");
+            assertThat(ann.text()).contains("Nothing to refund").doesNotContain("Awaiting approval");
             ann.follow("Cancel the batch").type("Reason", "nothing new").press("Cancel the batch");
 
             String waiting = pathOf(uploadExport(ann, rows));
@@ -188,16 +189,127 @@ class DeskBatchIT {
         assertThat(orders).allSatisfy(order -> assertThat(scene.moved(order)).containsExactly(4_500L));
     }
 
+    @Test
+    void corrected_export_replaces_its_preview_and_the_removed_customer_is_not_paid() {
+        List<String> rows = capturedRows("play-", 3);
+        try (DeskBrowser ann = scene.ann();
+                DeskBrowser bob = scene.bob()) {
+            String first = preview(uploadExport(ann, rows), "30.00", "Play", "3 refunds totaling €90.00");
+            ann.follow("Change the columns").type("Amount", "20.00").press("Check and show the preview");
+            awaitText(ann, "3 refunds totaling €60.00");
+            String wrong = pathOf(ann);
+            assertThat(bob.open(first).text()).contains("columns were changed").doesNotContain("Approve and send");
+
+            awaitText(correct(ann, rows.subList(0, 2)), "2 refunds totaling €40.00");
+            String right = pathOf(ann);
+            assertThat(ann.open(wrong).assertAccessible().text())
+                    .contains("A corrected file was uploaded")
+                    .doesNotContain("Approve and send");
+            assertThat(ann.open(right).assertAccessible().text())
+                    .contains("Occasion: Play", "Unpaid lines left out 1", "1 line, €20.00");
+            ann.open(pathOf(bob.open(right).toggle("are not owed").press("Review the total")))
+                    .assertAccessible();
+            bob.press("Approve and send €40.00");
+            awaitText(ann.open(right), "Finished");
+
+            assertThat(ann.open(wrong).assertAccessible().text())
+                    .contains("has replaced this batch")
+                    .doesNotContain("Approve and send", "Lines not refunded");
+        }
+        assertThat(keys("play-", 3)).map(scene::moved).containsExactly(List.of(2_000L), List.of(2_000L), List.of());
+    }
+
+    @Test
+    void fixing_an_empty_and_a_mistyped_id_empties_the_inbox() {
+        List<String> rows = capturedRows("talk-", 3);
+        List<String> faulty =
+                List.of(rows.get(0), exportRow("", "pi_02", "Paid"), exportRow("ch_mistyped03", "pi_03", "Paid"));
+        try (DeskBrowser ann = scene.ann();
+                DeskBrowser bob = scene.bob()) {
+            String wrong = preview(uploadExport(ann, faulty), "20.00", "Talk", "2 lines were rejected");
+            bob.open(wrong).press("Approve and send €20.00");
+            awaitText(ann.open(wrong), "Finished");
+            scene.shop.await(
+                    "the unpaid lines",
+                    wrong,
+                    () -> bob.open("/desk").text().contains("(Talk) has lines that were not refunded"));
+
+            awaitText(correct(ann.open(wrong), rows.subList(1, 3)), "2 refunds totaling €40.00");
+            assertThat(ann.unfold("Show the changed lines").assertAccessible().text())
+                    .contains("New lines 0", "Changed lines 2");
+            String right = pathOf(ann);
+            bob.open(right).press("Approve and send €40.00");
+            awaitText(ann.open(right), "Finished");
+
+            scene.shop.await(
+                    "an empty inbox", wrong, () -> !bob.open("/desk").text().contains("(Talk)"));
+            assertThat(ann.open(wrong.replace("batch?", "batch/line?line=2&")).text())
+                    .contains("Replaced by another line");
+        }
+        assertThat(keys("talk-", 3))
+                .allSatisfy(order -> assertThat(scene.moved(order)).containsExactly(2_000L));
+    }
+
+    @Test
+    void cancelled_line_is_not_paid_under_another_occasion_name() {
+        List<String> rows = capturedRows("recital-", 2);
+        try (DeskBrowser ann = scene.ann();
+                DeskBrowser bob = scene.bob()) {
+            String first = preview(uploadExport(ann, rows), "20.00", "Concert Nov", "2 refunds totaling €40.00");
+            ann.open(first.replace("batch?", "batch/line?line=1&"))
+                    .unfold("Cancel this line")
+                    .type("Reason", "voucher")
+                    .press("Cancel the line permanently");
+            ann.open(first).follow("Cancel the batch").type("Reason", "later").press("Cancel the batch");
+
+            assertThat(uploadExport(ann, rows).text()).contains("most recent occasion was “Concert Nov”");
+            String renamed =
+                    preview(ann, "20.00", "Concert November", "A line for this payment was cancelled permanently");
+            bob.open(renamed).press("Review the total").press("Approve and send €20.00");
+            awaitText(ann.open(renamed), "Finished");
+        }
+        assertThat(keys("recital-", 2)).map(scene::moved).containsExactly(List.of(), List.of(2_000L));
+    }
+
+    private static List<String> capturedRows(String prefix, int count) {
+        List<String> payments =
+                keys(prefix, count).stream().map(DeskScene::atStripe).toList();
+        payments.forEach(payment -> scene.stripe.capture(payment, 4_500, "eur"));
+        return payments.stream()
+                .map(payment -> exportRow(FakeStripe.chargeOf(payment), payment, "Paid"))
+                .toList();
+    }
+
+    /** Fills in the open form for an export's columns, and returns the path of the preview once that has the expected text. */
+    private static String preview(DeskBrowser person, String amount, String occasion, String expected) {
+        person.choose("The same amount for each")
+                .type("Amount", amount)
+                .type("Occasion name (what these refunds are for)", occasion);
+        awaitText(person.press("Check and show the preview"), expected);
+        return pathOf(person);
+    }
+
+    /** Corrects the open batch with an export, and changes nothing in the form. */
+    private static DeskBrowser correct(DeskBrowser person, List<String> rows) {
+        person.follow("Upload a corrected file").assertAccessible();
+        person.page.setInputFiles("#file", new FilePayload("corrected.csv", "text/csv", exportFile(rows)));
+        return person.press("Upload and check").press("Check and show the preview");
+    }
+
     private static String exportRow(String charge, String payment, String status) {
         return "%s,2026-11-02 10:00:00,45.00,0.00,eur,%s,<b>Gala</b>,%s,buyer%s@example.com,%s\n"
                 .formatted(charge, status.equals("Paid"), status, payment.substring(payment.length() - 2), payment);
     }
 
-    private static DeskBrowser uploadExport(DeskBrowser person, List<String> rows) {
+    private static byte[] exportFile(List<String> rows) {
         String file =
                 "id,Created date (UTC),Amount,Amount Refunded,Currency,Captured,Description,Status,Customer Email,PaymentIntent ID\n"
                         + String.join("", rows);
-        return upload(person, "unified_payments.csv", file.getBytes(UTF_8), "Shop", "Upload and check");
+        return file.getBytes(UTF_8);
+    }
+
+    private static DeskBrowser uploadExport(DeskBrowser person, List<String> rows) {
+        return upload(person, "unified_payments.csv", exportFile(rows), "Shop", "Upload and check");
     }
 
     private static String pathOf(DeskBrowser person) {

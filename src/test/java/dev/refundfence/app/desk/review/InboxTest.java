@@ -10,6 +10,7 @@ import dev.refundfence.app.desk.page.CurrentUser;
 import dev.refundfence.app.operator.RefundRequestService;
 import dev.refundfence.app.settlement.Settlements;
 import dev.refundfence.app.support.OperatorClient;
+import dev.refundfence.core.OperationKey;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.batch.BatchLine;
 import dev.refundfence.engine.batch.BatchUploads;
@@ -299,12 +300,14 @@ class InboxTest {
     private static long batch(String columns) {
         String name = UUID.randomUUID().toString();
         var file = new BatchUploads.FileInfo(StoreFixture.SHOP, "ann", name + ".csv", List.of("payment_id"), ",");
-        BatchLine line = new BatchLine.Invalid(2, List.of(name), null, "key_invalid", "operation_key is missing");
+        var request = new BatchLine.Request(new OperationKey(name), store.payment(), 500L, "EUR", null, null, Map.of());
+        BatchLine line = new BatchLine.Parsed(2, List.of(name), request);
         long id = store.engine
                 .batchUploads
                 .upload(file, List.of(line).iterator(), name)
                 .batch()
                 .id();
+        store.engine.batchRunner.checkUploadedBatches();
         store.rows.execute("UPDATE batches SET " + columns + " WHERE id = " + id);
         return id;
     }

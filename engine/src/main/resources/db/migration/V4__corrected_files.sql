@@ -1,0 +1,33 @@
+-- Version 0.4.0: corrected files. Version 0.3.0 would pay a replaced batch, so this is a major version, on which it does not start.
+
+-- For an export: its occasion, its column mapping as JSON, and the waiting file that it was read from at the desk.
+-- corrects_id: the batch that this one replaces when it is approved. replaced_by: the correction that has replaced this one.
+-- outdated_by: a newer batch with one of this one's keys, which started first. This batch can then no longer start.
+ALTER TABLE batches
+    ADD COLUMN occasion     VARCHAR(100) NULL,
+    ADD COLUMN mapping      MEDIUMTEXT   NULL,
+    ADD COLUMN waiting_file CHAR(36)     NULL,
+    ADD COLUMN corrects_id  BIGINT       NULL,
+    ADD COLUMN replaced_by  BIGINT       NULL,
+    ADD COLUMN outdated_by  BIGINT       NULL;
+
+-- fixed_in_line: the line of the batch's correction that has taken over this line under another key.
+-- seen_withdrawn: how many withdrawn lines of the payment the preview warned of.
+ALTER TABLE batch_verdicts
+    ADD COLUMN fixed_in_line  INT NULL,
+    ADD COLUMN seen_withdrawn INT NULL;
+
+-- GROUP BY makes MySQL read the subquery before it changes the table.
+/* [jooq ignore start] */
+UPDATE batches b
+JOIN (
+    SELECT preview.id, MAX(newer.id) AS newer_id
+    FROM batches preview
+    STRAIGHT_JOIN batch_lines own ON own.batch_id = preview.id
+    STRAIGHT_JOIN batch_lines other ON other.operation_key = own.operation_key AND other.batch_id > preview.id
+    STRAIGHT_JOIN batches newer ON newer.id = other.batch_id AND newer.caller = preview.caller AND newer.started_at IS NOT NULL
+    WHERE preview.state IN ('checking', 'checked')
+    GROUP BY preview.id
+) outdated ON outdated.id = b.id
+SET b.outdated_by = outdated.newer_id;
+/* [jooq ignore stop] */
