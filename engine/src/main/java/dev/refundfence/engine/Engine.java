@@ -86,6 +86,7 @@ import dev.refundfence.engine.worker.Providers;
 import dev.refundfence.engine.worker.WorkerSteps;
 import dev.refundfence.refund.ValidRefundRequest;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Executor;
@@ -324,8 +325,8 @@ public final class Engine {
         }
 
         @Override
-        public void reopenHandledItems(Tx.PaymentLock payment) {
-            HandledItems.reopen((LockedPayment) payment);
+        public void reopenHandledItems(Tx.PaymentLock payment, Instant since) {
+            HandledItems.reopen((LockedPayment) payment, since);
         }
     }
 

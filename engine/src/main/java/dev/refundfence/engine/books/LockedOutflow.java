@@ -533,7 +533,8 @@ public final class LockedOutflow {
             payment.note(PaymentChange.PAID_OUT);
         }
         if (hasStoppedCounting()) {
-            tx.paymentEffects().reopenHandledItems(payment);
+            // Whenever they were closed, because we may have learned of this money only afterward.
+            tx.paymentEffects().reopenHandledItems(payment, Instant.EPOCH);
         }
         if (row.getSource() == ReportSource.UNCOLLECTED) {
             payment.note(PaymentChange.CAPTURE);

@@ -228,15 +228,4 @@ public final class MovementRecorder {
         }
         return Optional.of(lastId);
     }
-
-    /** Adds the movements that version 0.3.0 has left out, if it ran after a rollback. Returns how many outflows lacked any. */
-    public static int addMissing(Transactions transactions) {
-        List<Mismatch> mismatches = findMismatches(transactions);
-        mismatches.forEach(mismatch -> transactions.write(tx -> {
-            LockedOutflow outflow = LockedOutflow.lock(tx, mismatch.outflowId());
-            append(tx, outflow.row(), outflow.row(), outflow.now());
-            return mismatch;
-        }));
-        return mismatches.size();
-    }
 }

@@ -3,6 +3,7 @@ package dev.refundfence.engine.db;
 import dev.refundfence.engine.schema.tables.RefundJobs;
 import dev.refundfence.engine.types.Policy;
 import java.sql.Connection;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -41,8 +42,8 @@ public final class Tx extends DefaultDSLContext {
         /** Lowers the external money that a refund has seen, because some of that money has come back. */
         void lowerSeenAmount(Tx tx, long refundId, long minor);
 
-        /** Puts the unpaid refunds that operators have closed back in the inbox ({@code HandledItems}). */
-        void reopenHandledItems(PaymentLock payment);
+        /** Puts the unpaid refunds that operators have closed since that time back in the inbox ({@code HandledItems}). */
+        void reopenHandledItems(PaymentLock payment, Instant since);
     }
 
     private final Transactions owner;

@@ -167,10 +167,11 @@ public record RefundWriter(
 
         return ApprovalRules.forShopOrBatch(
                 source.requester(),
-                () -> exceedsApprovalThreshold(
-                        payment.row(),
-                        row.amountMinor(),
-                        () -> PaymentTables.sumNeedingNoApprovalMinor(payment.tx, payment.row())));
+                () -> UnpaidItems.isPartlyRefundedByOperator(payment, row)
+                        || exceedsApprovalThreshold(
+                                payment.row(),
+                                row.amountMinor(),
+                                () -> PaymentTables.sumNeedingNoApprovalMinor(payment.tx, payment.row())));
     }
 
     boolean exceedsApprovalThreshold(PaymentsRecord payment, long amountMinor, LongSupplier withoutApprovalMinor) {

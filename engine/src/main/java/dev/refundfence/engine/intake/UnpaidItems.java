@@ -26,6 +26,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
+import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -154,6 +155,18 @@ public final class UnpaidItems {
         return request != null
                 && refund.paymentId().equals(request.registeredPaymentId())
                 && (isPart || RejectedRequests.tryToDismiss(tx, request, operator, reason));
+    }
+
+    /**
+     * Whether this new refund retries an item of which an operator has already refunded a part. After 10.00 of 30.00, the duplicate rule
+     * would let a retry of 30.00 through, so it needs an approval.
+     */
+    static boolean isPartlyRefundedByOperator(LockedPayment payment, Refund refund) {
+        String item = Objects.requireNonNullElse(refund.madeFromKey(), refund.operationKey());
+        return !payment.canLoadRefundsAsSum()
+                && payment.tx.fetchValue(Jobs.madeFromMinor(
+                                DSL.val(refund.caller()), DSL.val(refund.paymentId()), DSL.val(item)))
+                        > 0;
     }
 
     private static List<String> idsOf(LockedPayment payment) {

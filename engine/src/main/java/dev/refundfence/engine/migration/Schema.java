@@ -2,7 +2,6 @@ package dev.refundfence.engine.migration;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.engine.Engine;
-import dev.refundfence.engine.books.MovementRecorder;
 import dev.refundfence.engine.db.DatabaseLogin;
 import dev.refundfence.engine.db.Databases;
 import dev.refundfence.engine.db.SchemaHistory;
@@ -59,8 +58,7 @@ public record Schema(DatabaseLogin migrating, Policy policy, Consumer<String> pr
             } else {
                 start(sql, plan, history, privileges);
             }
-            boolean isUpToDate = !plan.isStarted();
-            if (!isUpToDate) {
+            if (plan.isStarted()) {
                 plan.run(progress);
                 if (plan.hasConversion()) {
                     finishConversion(sql, privileges);
@@ -68,9 +66,6 @@ public record Schema(DatabaseLogin migrating, Policy policy, Consumer<String> pr
             }
             plan.finish();
             privileges.createProceduresAndGrant();
-            if (isUpToDate) {
-                addMissingMovements();
-            }
         }
     }
 
@@ -104,16 +99,6 @@ public record Schema(DatabaseLogin migrating, Policy policy, Consumer<String> pr
         List<MigrationInfo> pending = history.pending();
         if (!pending.isEmpty()) {
             plan.add(conversion, pending);
-        }
-    }
-
-    private void addMissingMovements() {
-        try (HikariDataSource pool = Databases.forReports(migrating)) {
-            int outflows = MovementRecorder.addMissing(Engine.transactions(pool, policy));
-            if (outflows > 0) {
-                progress.accept(
-                        "added the missing money movements of " + outflows + " refunds, chargebacks or manual payouts");
-            }
         }
     }
 

@@ -135,6 +135,11 @@ public final class Refund implements OwnRefund {
         return row.getMadeFromKey() != null && !requester().listsOwnFailures();
     }
 
+    /** The key of the inbox item that it was made from; null if there is none. */
+    public @Nullable String madeFromKey() {
+        return row.getMadeFromKey();
+    }
+
     public boolean isApprovalRequired() {
         return row.getApprovalRequired();
     }

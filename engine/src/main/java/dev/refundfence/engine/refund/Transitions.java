@@ -130,6 +130,11 @@ public final class Transitions {
             row.setRejected(false);
             refund.payment.note(PaymentChange.RECORDS);
         }
+        // An item may have been closed because of this refund, which will not take its place in the inbox.
+        if (to == RefundState.CANCELLED && row.getWaitsFor() == null) {
+            refund.tx.paymentEffects().reopenHandledItems(refund.payment, row.getCreatedAt());
+        }
+
         refund.markAllEvidenceRead();
         refund.payment.applyRefundChange(
                 () -> refund.books().with(refund.history().asBooksEntry(row)));

@@ -12,6 +12,7 @@ import dev.refundfence.engine.intake.UnpaidItems;
 import dev.refundfence.engine.refund.Jobs;
 import dev.refundfence.engine.refund.UnclaimedRefund;
 import dev.refundfence.refund.RefundState;
+import java.time.Instant;
 import org.jooq.Condition;
 import org.jooq.impl.DSL;
 
@@ -24,12 +25,6 @@ import org.jooq.impl.DSL;
  */
 public final class HandledItems {
 
-    private static final Condition IS_CLOSED_BY_OPERATOR = DSL.exists(DSL.selectOne()
-            .from(OPERATOR_ACTIONS.forceIndex("ix_operator_actions_refund"))
-            .where(
-                    OPERATOR_ACTIONS.OPERATION_KEY.eq(REFUND_JOBS.OPERATION_KEY),
-                    OPERATOR_ACTIONS.CALLER.eq(REFUND_JOBS.CALLER))
-            .and(OPERATOR_ACTIONS.ACTION.in(Kind.HANDLE_RETURN.word(), Kind.CANCEL_REFUND.word())));
     private static final Condition IS_HANDLED_WITH_ITS_BATCH = REFUND_JOBS
             .STATE
             .eq(RefundState.FAILED)
@@ -45,7 +40,7 @@ public final class HandledItems {
 
     private HandledItems() {}
 
-    public static void reopen(LockedPayment payment) {
+    public static void reopen(LockedPayment payment, Instant since) {
         Tx tx = payment.tx;
         Condition ofPayment = REFUND_JOBS
                 .CALLER
@@ -57,7 +52,7 @@ public final class HandledItems {
                 .where(ofPayment, REFUND_JOBS.SUMMED.eq(false), REFUND_JOBS.WAITS_FOR.isNull())
                 .and(REFUND_JOBS.STATE.in(
                         RefundState.FAILED, RefundState.RETURNED, RefundState.CANCELLED, RefundState.PAID_ANOTHER_WAY))
-                .and(IS_CLOSED_BY_OPERATOR.or(IS_HANDLED_WITH_ITS_BATCH))
+                .and(isClosedByOperator(since).or(IS_HANDLED_WITH_ITS_BATCH))
                 .andNot(IS_WAIVED)
                 .and(REFUND_JOBS.AMOUNT_MINOR.gt(
                         Jobs.madeFromMinor(REFUND_JOBS.CALLER, REFUND_JOBS.PAYMENT_ID, REFUND_JOBS.OPERATION_KEY)))
@@ -65,6 +60,16 @@ public final class HandledItems {
                 .stream()
                 .filter(item -> !hasSuccessor(tx, ofPayment, item.value2(), item.value3()))
                 .forEach(item -> UnclaimedRefund.reopen(tx, item.value1()));
+    }
+
+    private static Condition isClosedByOperator(Instant since) {
+        return DSL.exists(DSL.selectOne()
+                .from(OPERATOR_ACTIONS.forceIndex("ix_operator_actions_refund"))
+                .where(
+                        OPERATOR_ACTIONS.OPERATION_KEY.eq(REFUND_JOBS.OPERATION_KEY),
+                        OPERATOR_ACTIONS.CALLER.eq(REFUND_JOBS.CALLER),
+                        OPERATOR_ACTIONS.AT.ge(since))
+                .and(OPERATOR_ACTIONS.ACTION.in(Kind.HANDLE_RETURN.word(), Kind.CANCEL_REFUND.word())));
     }
 
     private static boolean hasSuccessor(Tx tx, Condition ofPayment, String key, long amountMinor) {

@@ -15,6 +15,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jooq.Condition;
 import org.jooq.impl.DSL;
@@ -24,8 +26,9 @@ import org.jspecify.annotations.Nullable;
  * The refunds that were made in the place of refunds that ended unpaid.
  *
  * @param madeFrom their IDs, oldest first, by the item that they were made from
+ * @param parents the key of the item that each was made from
  */
-record Replacements(Map<Item, List<Long>> madeFrom) {
+record Replacements(Map<Item, List<Long>> madeFrom, Map<Item, String> parents) {
 
     record Item(String caller, String paymentId, String operationKey) {}
 
@@ -36,20 +39,22 @@ record Replacements(Map<Item, List<Long>> madeFrom) {
                         REFUND_JOBS.CALLER.eq(refund.caller()).and(REFUND_JOBS.PAYMENT_ID.eq(refund.paymentId())))
                 .distinct()
                 .toList();
+        if (payments.isEmpty()) {
+            return new Replacements(Map.of(), Map.of());
+        }
+        var links = tx.select(
+                        REFUND_JOBS.CALLER,
+                        REFUND_JOBS.PAYMENT_ID,
+                        REFUND_JOBS.MADE_FROM_KEY,
+                        REFUND_JOBS.ID,
+                        REFUND_JOBS.OPERATION_KEY)
+                .from(REFUND_JOBS.forceIndex("ix_refund_jobs_payment"))
+                .where(DSL.or(payments), REFUND_JOBS.MADE_FROM_KEY.isNotNull())
+                .orderBy(REFUND_JOBS.ID)
+                .fetch();
         return new Replacements(
-                payments.isEmpty()
-                        ? Map.of()
-                        : tx.select(
-                                        REFUND_JOBS.CALLER,
-                                        REFUND_JOBS.PAYMENT_ID,
-                                        REFUND_JOBS.MADE_FROM_KEY,
-                                        REFUND_JOBS.ID)
-                                .from(REFUND_JOBS.forceIndex("ix_refund_jobs_payment"))
-                                .where(DSL.or(payments), REFUND_JOBS.MADE_FROM_KEY.isNotNull())
-                                .orderBy(REFUND_JOBS.ID)
-                                .fetchGroups(
-                                        row -> new Item(row.value1(), row.value2(), row.value3()),
-                                        row -> row.value4()));
+                links.intoGroups(row -> new Item(row.value1(), row.value2(), row.value3()), row -> row.value4()),
+                links.intoMap(row -> new Item(row.value1(), row.value2(), row.value5()), row -> row.value3()));
     }
 
     private static boolean hasEndedUnpaid(Refund refund) {
@@ -62,7 +67,7 @@ record Replacements(Map<Item, List<Long>> madeFrom) {
         if (!hasEndedUnpaid(refund)) {
             return null;
         }
-        List<PaymentBooks.Refund> direct = madeFrom(refund, books.refund(refund.id()), books);
+        List<PaymentBooks.Refund> direct = madeFrom(refund, refund.operationKey(), books);
         if (direct.isEmpty() && refund.batchId() != null) {
             // A batch's refund has no inbox item, so only its key shows that a later file has retried it.
             String successor = UnpaidItems.successorOf(refund.operationKey());
@@ -75,25 +80,61 @@ record Replacements(Map<Item, List<Long>> madeFrom) {
             return null;
         }
 
-        List<PaymentBooks.Refund> all = new ArrayList<>(direct);
-        for (int i = 0; i < all.size(); i++) {
-            all.addAll(madeFrom(refund, all.get(i), books));
-        }
         return new Replacement(
                 direct.getLast().operationKey(),
                 paidByAll(direct, books),
-                direct.stream().mapToLong(PaymentBooks.Refund::amountMinor).sum(),
-                all.stream()
+                sumMinor(direct),
+                descendants(refund, refund.operationKey(), books).stream()
                         .mapToLong(other -> paidOrReservedMinor(other, books))
                         .sum());
     }
 
-    private List<PaymentBooks.Refund> madeFrom(Refund ofPayment, PaymentBooks.Refund item, CompleteBooks books) {
+    /**
+     * The IDs of the refunds that pay other parts of the same debt: this refund's own parts, and those made from the same item. Empty if
+     * the parts add up to more than the debt, because some of that money is then for this refund.
+     */
+    Set<Long> otherParts(Refund refund, CompleteBooks books) {
+        List<String> ancestors = Stream.iterate(refund.operationKey(), Objects::nonNull, key -> parentOf(refund, key))
+                .limit(books.refunds().size() + 1L)
+                .toList();
+        if (!hasEndedUnpaid(refund)
+                || sumMinor(madeFrom(refund, refund.operationKey(), books)) >= refund.amountMinor()) {
+            return Set.of();
+        }
+        boolean isOverpaid = books.refunds().stream()
+                .filter(item -> ancestors.contains(item.operationKey()))
+                .map(item -> Map.entry(item, madeFrom(refund, item.operationKey(), books)))
+                .anyMatch(item -> item.getValue().size() > 1
+                        && sumMinor(item.getValue()) > item.getKey().amountMinor());
+        return isOverpaid
+                ? Set.of()
+                : descendants(refund, ancestors.getLast(), books).stream()
+                        .filter(other -> !ancestors.contains(other.operationKey()))
+                        .map(PaymentBooks.Refund::id)
+                        .collect(Collectors.toSet());
+    }
+
+    private static long sumMinor(List<PaymentBooks.Refund> refunds) {
+        return refunds.stream().mapToLong(PaymentBooks.Refund::amountMinor).sum();
+    }
+
+    private @Nullable String parentOf(Refund ofPayment, String key) {
+        return parents.get(new Item(ofPayment.caller(), ofPayment.paymentId(), key));
+    }
+
+    private List<PaymentBooks.Refund> descendants(Refund ofPayment, String key, CompleteBooks books) {
+        List<PaymentBooks.Refund> all = new ArrayList<>(madeFrom(ofPayment, key, books));
+        for (int i = 0; i < all.size(); i++) {
+            madeFrom(ofPayment, all.get(i).operationKey(), books).stream()
+                    .filter(part -> !all.contains(part))
+                    .forEach(all::add);
+        }
+        return all;
+    }
+
+    private List<PaymentBooks.Refund> madeFrom(Refund ofPayment, String key, CompleteBooks books) {
         // The books were read first, and so may lack a refund that has just been made.
-        return madeFrom
-                .getOrDefault(new Item(ofPayment.caller(), ofPayment.paymentId(), item.operationKey()), List.of())
-                .stream()
-                .filter(id -> id > item.id())
+        return madeFrom.getOrDefault(new Item(ofPayment.caller(), ofPayment.paymentId(), key), List.of()).stream()
                 .flatMap(id -> Stream.ofNullable(books.findRefund(id)))
                 .toList();
     }

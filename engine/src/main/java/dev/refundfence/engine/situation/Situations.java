@@ -89,6 +89,7 @@ public record Situations(Transactions transactions, ReviewStates reviewStates) {
         RefundHistory history = shown.history();
         Refund refund = history.row();
         StoredProposal newest = shown.facts().newestResolution();
+        Set<Long> otherParts = replacements.otherParts(refund, shown.facts().books());
         return new SituationFacts(
                 refund.state(),
                 refund.amount(),
@@ -97,18 +98,21 @@ public record Situations(Transactions transactions, ReviewStates reviewStates) {
                 refund.waitsFor(),
                 history.claims().stream().map(RefundHistory.Claim::call).toList(),
                 history.observations(),
-                marks(shown, batch, dataLossAt),
+                marks(shown, batch, dataLossAt, otherParts),
                 new Money(
                         StoredPayment.of(shown.payment()).refundableMinor(),
                         shown.payment().getCurrency()),
-                refund.state().isClosed() ? shown.facts().unexplainedMinorSince(unpaidSince(refund)) : 0,
+                refund.state().isClosed() ? shown.facts().unexplainedMinorSince(unpaidSince(refund), otherParts) : 0,
                 replacements.of(refund, shown.facts().books()),
                 newest != null && newest.status() == ProposalStatus.WAITING ? newest.id() : null,
                 shown.state());
     }
 
     private static Set<Mark> marks(
-            ReviewStates.Shown shown, @Nullable BatchesRecord batch, @Nullable Instant dataLossAt) {
+            ReviewStates.Shown shown,
+            @Nullable BatchesRecord batch,
+            @Nullable Instant dataLossAt,
+            Set<Long> otherParts) {
         Refund refund = shown.history().row();
         DecisionFacts facts = shown.facts();
         return Stream.of(Mark.values())
@@ -139,7 +143,9 @@ public record Situations(Transactions transactions, ReviewStates reviewStates) {
                                 && refund.createdAt().isBefore(dataLossAt.plus(DataLossReview.TIME_TO_REPEAT_REQUESTS));
                     case CLOSED_BY_CHARGEBACK ->
                         TransitionCause.DISPUTE_LOST.word().equals(refund.failureCode());
-                    case MAY_BE_PAID_BY_UNSEEN_MONEY -> facts.mayBePaidByUnseenMoney();
+                    case MAY_BE_PAID_BY_UNSEEN_MONEY ->
+                        facts.mayBePaidByUnseenMoney()
+                                && (otherParts.isEmpty() || facts.unexplainedMinorSince(Instant.EPOCH, otherParts) > 0);
                 })
                 .collect(Collectors.toSet());
     }

@@ -9,7 +9,6 @@ import dev.refundfence.engine.Reports;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.books.LockedOutflow;
 import dev.refundfence.engine.books.Payment;
-import dev.refundfence.engine.db.DatabaseLogin;
 import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.report.ConsistencyCheck;
 import dev.refundfence.engine.report.MovementEntry;
@@ -137,19 +136,12 @@ class MovementsTest {
     }
 
     @Test
-    void movements_that_an_old_version_left_out_are_reported_and_then_added_by_migrate() {
-        String payment = desk.paymentOf(desk.succeeded());
+    void missing_movements_are_reported() {
+        desk.succeeded();
         store.asOwner("DELETE FROM money_movements");
         assertThat(new ConsistencyCheck(store.transactions).findInconsistencies())
                 .map(ConsistencyCheck.Inconsistency::what)
                 .containsExactly("money_movements");
-
-        Schema.migrate(
-                new DatabaseLogin(store.access.url(), store.access.migrationUser(), store.access.migrationPassword()),
-                store.access.user(),
-                List.of("%"));
-
-        assertLists(Map.of(payment, "paid refund 1500"));
     }
 
     @Test

@@ -171,6 +171,38 @@ class SituationsTest {
     }
 
     @Test
+    void failed_part_is_owed_in_full_after_the_rest_is_paid() {
+        long job = returned();
+        var item = new UnpaidItem.OfKey(store.rows.key(job).operationKey());
+        long part = store.returned(paid(madeFrom(job, new Debt.Part(item), 1_000)));
+        paid(madeFrom(job, item, 500));
+
+        assertThat(store.situation(part))
+                .extracting(Situation::next, Situation::owed)
+                .containsExactly(NextStep.REFUND_AFTER_RETURN, new Money(1_000, "EUR"));
+    }
+
+    @Test
+    void shops_retry_of_a_partly_refunded_item_waits_for_an_approval() {
+        long job = returned();
+        paid(madeFrom(
+                job, new Debt.Part(new UnpaidItem.OfKey(store.rows.key(job).operationKey())), 500));
+
+        assertThat(store.situation(retry(job)).next()).isEqualTo(NextStep.APPROVE_REFUND);
+    }
+
+    @Test
+    void handled_refund_returns_to_the_inbox_when_the_shop_cancels_a_later_one() {
+        long job = returned();
+        long later = store.accepted(desk.paymentOf(job));
+        store.engine.workList.markHandled(Scope.ALL, List.of(job), "ann", "the shop has retried it");
+
+        store.engine.refunds.cancel(store.rows.key(later), new Canceller.Shop());
+
+        assertThat(inbox()).extracting(OpenReview::id, OpenReview::cause).containsExactly(tuple(job, "reopened"));
+    }
+
+    @Test
     void customer_is_told_the_sum_of_the_parts() {
         long job = returned();
         paid(madeFrom(

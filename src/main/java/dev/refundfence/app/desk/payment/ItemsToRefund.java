@@ -35,6 +35,15 @@ final class ItemsToRefund {
      */
     record Item(UnpaidItem id, long owedMinor, boolean cancelsRequest) {
 
+        /** Zero for a conflict whose payment has other money, because nothing records which of it has paid a part. */
+        long suggestedMinor(StoredPayment payment) {
+            return id instanceof UnpaidItem.Conflict
+                            && payment.refundableMinor()
+                                    < payment.payment().captured().minor()
+                    ? 0
+                    : owedMinor;
+        }
+
         /** What a refund of this amount is made from; null for a part of a conflict, whose key belongs to another refund. */
         @Nullable
         Debt takenOverBy(long minor) {

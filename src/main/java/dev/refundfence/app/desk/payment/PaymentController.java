@@ -200,7 +200,7 @@ class PaymentController {
                         .anyMatch(refund -> refund.state().isClosed() && refund.state() != RefundState.SUCCEEDED)
                 || !reviewState.cases().isEmpty();
         long usualMinor = item != null
-                ? item.owedMinor()
+                ? item.suggestedMinor(details.stored())
                 : mayOweLess ? 0 : details.stored().refundableMinor();
         long formMinor = Objects.requireNonNullElse(suggestedMinor, usualMinor);
         List<String> otherCallers = otherCallers(user.scope(), payment.caller());

@@ -14,8 +14,10 @@ import dev.refundfence.refund.RefundState;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -144,30 +146,34 @@ public record DecisionFacts(
         if (answer.minor() == 0) {
             return 0;
         }
-        return Math.clamp(otherMinorSince(Instant.EPOCH) - otherMinorSince(answer.at()), 0, answer.minor());
+        return Math.clamp(
+                otherMinorSince(Instant.EPOCH, Set.of()) - otherMinorSince(answer.at(), Set.of()), 0, answer.minor());
     }
 
     /**
      * The money that has left the payment or was requested since this refund ended, except what operators have answered {@code both_owed}
      * about. However small it is, it may be a part of this refund.
+     *
+     * @param otherParts the IDs of the refunds that are known to pay other parts of the same debt
      */
-    public long unexplainedMinorSince(Instant endedAt) {
+    public long unexplainedMinorSince(Instant endedAt, Set<Long> otherParts) {
         return otherMinorSince(
-                Collections.max(List.of(endedAt, reviewed().bothOwed().at())));
+                Collections.max(List.of(endedAt, reviewed().bothOwed().at())), otherParts);
     }
 
     /** Counts every requester's refunds by the time of their request, and other money by the time when we learned of it. */
-    private long otherMinorSince(Instant time) {
+    private long otherMinorSince(Instant time, Set<Long> except) {
         PaymentBooks payout = books.withManualPayoutOf(refund(), 0);
         DuplicateRule.ExternalMoney external =
                 payout.duplicateRule().externalTo(payout.refund(reviewed().id()));
         long paidMinor = external.outflows().stream()
                 .filter(outflow -> knownSince(outflow).isAfter(time))
+                .filter(outflow -> outflow.paysRefundId() == null || !except.contains(outflow.paysRefundId()))
                 .mapToLong(books::countedMinor)
                 .sum();
 
         long requestedMinor = external.openRefunds().stream()
-                .filter(open -> open.createdAt().isAfter(time))
+                .filter(open -> open.createdAt().isAfter(time) && !except.contains(open.id()))
                 .mapToLong(open -> payout.remainingReservation(open, Outflow::hasLeft))
                 .sum();
         return paidMinor + requestedMinor;
@@ -232,11 +238,16 @@ public record DecisionFacts(
         if (!reviewed().isClosedByManualPayout()) {
             return reviewed().seenAtAlreadyPaidMinor();
         }
-        Instant closedAt = Objects.requireNonNull(refund().closedAt());
+        // Money that left while the payout awaited its approval was never seen.
+        Instant recordedAt = outflowsOfSubject().stream()
+                .filter(own -> own.kind() == OutflowKind.TRANSFER)
+                .map(this::knownSince)
+                .max(Comparator.naturalOrder())
+                .orElse(Instant.EPOCH);
         return books.sumMinor(externalMoney().outflows().stream()
                 .filter(other ->
                         !Objects.equals(other.paysRefundId(), reviewed().id())
-                                && knownSince(other).isBefore(closedAt))
+                                && knownSince(other).isBefore(recordedAt))
                 .toList());
     }
 

@@ -127,12 +127,6 @@ public record SituationFacts(
                 : null;
     }
 
-    /** The money since this refund ended of which we do not know what it was for. */
-    long unexplainedMinor() {
-        Replacement parts = partialReplacement();
-        return parts == null ? paidSinceMinor : Math.max(0, paidSinceMinor - parts.paidOrReservedMinor());
-    }
-
     /** Whether the manual payout or the other money that closed the refund has failed or was dismissed, and no report says otherwise. */
     boolean hasLostItsCover() {
         return state == RefundState.PAID_ANOTHER_WAY

@@ -112,7 +112,7 @@ record StatusRules(SituationFacts facts) {
         if (facts.review().disputed()) {
             return MoneyStatus.ENDED_AND_DISPUTED;
         }
-        if (facts.unexplainedMinor() > 0
+        if (facts.paidSinceMinor() > 0
                 || facts.unconfirmedOtherMoney().findAny().isPresent()) {
             return MoneyStatus.MAYBE_PAID_OTHERWISE;
         }

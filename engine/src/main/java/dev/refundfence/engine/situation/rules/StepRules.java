@@ -167,7 +167,7 @@ record StepRules(SituationFacts facts, MoneyStatus status) {
                         ? NextStep.CONFIRM_OTHER_MONEY
                         : NextStep.CHECK_OTHER_MONEY;
             case FAILED ->
-                cause() == InboxCause.FollowUp.BALANCE_CHANGED
+                facts.has(Mark.REJECTED_FOR_CHANGED_BALANCE)
                         ? NextStep.CHECK_OTHER_MONEY
                         : ifRefundable(NextStep.REFUND_ANEW);
             case RETURNED -> ifRefundable(NextStep.REFUND_AFTER_RETURN);
@@ -185,7 +185,7 @@ record StepRules(SituationFacts facts, MoneyStatus status) {
         if (!facts.needsFollowUp()) {
             return NextStep.NONE;
         }
-        return facts.unexplainedMinor() > 0 ? NextStep.CHECK_OTHER_MONEY : ifRefundable(NextStep.REFUND_DIFFERENCE);
+        return facts.paidSinceMinor() > 0 ? NextStep.CHECK_OTHER_MONEY : ifRefundable(NextStep.REFUND_DIFFERENCE);
     }
 
     private NextStep ifRefundable(NextStep newRefund) {
@@ -216,7 +216,7 @@ record StepRules(SituationFacts facts, MoneyStatus status) {
             return rest > 0 ? rest : shortfall;
         }
         long own = facts.requested().minor() - partsMinor;
-        return own > facts.unexplainedMinor() ? own - facts.unexplainedMinor() : own;
+        return own > facts.paidSinceMinor() ? own - facts.paidSinceMinor() : own;
     }
 
     private Set<Action> actions(NextStep next, List<OfferedDecision> decisions) {
