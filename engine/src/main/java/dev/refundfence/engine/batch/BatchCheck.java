@@ -94,6 +94,7 @@ final class BatchCheck {
     private Map<String, List<Integer>> variantStartLinesByKey = Map.of();
     private Map<String, SuccessorKeys.Latest> latestByKey = Map.of();
     private final Set<String> paymentsComparedWithProvider = new HashSet<>();
+    private Set<Integer> linesLikeWithdrawnOnes = Set.of();
     private boolean needsApproval;
 
     BatchCheck(Transactions transactions, LineIntake intake, ProviderAccess providers, BatchesRecord batch) {
@@ -118,6 +119,9 @@ final class BatchCheck {
                         BatchLinesRecord::getLine,
                         line -> BatchRows.parseJson(line.getRequest(), BatchLine.Request.class)));
         latestByKey = findLatestKeys(requests.values());
+        if (batch.getCorrectsId() != null || batch.getSourceId() != null) {
+            linesLikeWithdrawnOnes = transactions.read(tx -> WithdrawnLines.findLookalikes(tx, batch, lines));
+        }
         payments.load(
                 requests.values().stream()
                         .map(BatchLine.Request::paymentId)
@@ -144,6 +148,8 @@ final class BatchCheck {
             verdict.setLine(line.getLine());
             verdict.setWarnings("");
             verdict.setRefundKey(request == null ? null : latest(request).key());
+            // Even a rejected line protects the payment that it names, if somebody withdraws it.
+            verdict.setPaymentId(request == null ? null : storedIdOf(request));
             try {
                 checkLine(line, request, asked == null ? null : shown, verdict);
             } catch (RejectedException rejected) {
@@ -301,11 +307,9 @@ final class BatchCheck {
             CheckedLine.markRejected(verdict, line.getErrorCode(), line.getErrorMessage());
         } else if (latest(request).isWithdrawn()) {
             verdict.setVerdict(LineVerdict.WITHDRAWN);
-            verdict.setPaymentId(storedIdOf(request));
             payments.noteWithdrawn(new WithdrawnLines.Line(
                     batch.getId(), verdict.getPaymentId(), latest(request).key(), Set.of()));
         } else if (firstLineOfEachVariant.size() > 1) {
-            verdict.setPaymentId(storedIdOf(request));
             CheckedLine.markRejected(
                     verdict,
                     LineResult.KEY_REPEATED,
@@ -314,6 +318,7 @@ final class BatchCheck {
                             + " For an export, set item_column to the column with the ticket or item number");
         } else if (!firstLineOfEachVariant.contains(line.getLine())) {
             verdict.setVerdict(LineVerdict.DUPLICATE);
+            verdict.setPaymentId(null);
             verdict.setMessage("operation_key: an earlier line has the same key and values, so this one is skipped");
         } else {
             checkRefund(request, findPayment(request, shown, verdict), verdict);
@@ -522,7 +527,7 @@ final class BatchCheck {
         Set<LineWarning> warnings = findWarnings(line, minor, payment);
         int withdrawn = WithdrawnLines.countPossibleRepeats(
                 payments.withdrawnLines(payment), batch.getId(), latest(line).key());
-        if (withdrawn > 0) {
+        if (withdrawn > 0 || linesLikeWithdrawnOnes.contains(verdict.getLine())) {
             warnings.add(LineWarning.LINE_WITHDRAWN);
             verdict.setSeenWithdrawn(withdrawn);
         }
@@ -581,8 +586,7 @@ final class BatchCheck {
                         .anyMatch(refund -> refund.requester() instanceof Requester.Batch
                                 && (refund.isReportedToCallerAsPaid()
                                         || !refund.state().isClosed()))
-                && (batch.getCorrectsId() != null
-                        || transactions.read(tx -> Corrections.retriesDroppedLines(tx, batch)));
+                && transactions.read(tx -> Corrections.hasOtherVersions(tx, batch));
     }
 
     private boolean storeVerdicts(List<BatchVerdictsRecord> verdicts) {
@@ -600,7 +604,7 @@ final class BatchCheck {
             row.setCheckedLines(checked);
             row.setNote(null);
             row.setTotals(BatchRows.toJson(sums));
-            row.setNeedsApproval(needsApproval);
+            row.setNeedsApproval(needsApproval || row.getNeedsApproval());
             if (isComplete) {
                 row.setDigest(Sha256.hex(BatchRows.toJson(Arrays.<@Nullable Object>asList(
                         row.getCaller(),

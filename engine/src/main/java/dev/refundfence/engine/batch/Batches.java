@@ -157,6 +157,13 @@ public record Batches(Transactions transactions, Cancellations cancellations, Op
                 .fetch(BATCHES.OCCASION));
     }
 
+    /** A correction of this batch that was cancelled or has expired, which suggests that this batch is wrong too. */
+    public Optional<Batch> findAbandonedCorrection(Scope scope, long id) {
+        return transactions.read(tx -> tx.fetchOptional(BATCHES, BATCHES.ID.eq(id), scope.includes(BATCHES.CALLER))
+                .map(row -> Corrections.findAbandoned(tx, row))
+                .map(Batch::of));
+    }
+
     /** What approving this correction changes; empty unless it is a correction that awaits approval. Takes seconds for 100,000 lines. */
     public Optional<FileChanges> compare(Scope scope, long id) {
         return findComparison(scope, id).map(CorrectionComparison::summarize);

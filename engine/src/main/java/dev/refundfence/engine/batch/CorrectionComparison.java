@@ -37,6 +37,9 @@ final class CorrectionComparison {
     private static final String EXPORT_PREFIX = "export.";
     private static final List<String> ID_COLUMNS = List.of("payment_id", "provider_payment_id");
 
+    private static final List<String> NAMING_COLUMNS =
+            List.of(BatchLine.ORDER_NUMBER_COLUMN, BatchLine.CUSTOMER_COLUMN, EXPORT_PREFIX + "item");
+
     private final Transactions transactions;
     private final BatchesRecord correction;
     private final List<BatchesRecord> olderVersions;
@@ -168,20 +171,21 @@ final class CorrectionComparison {
             }
             LineResult now = BatchReports.toResult(correction, line, null);
             OlderLine before = null;
-            for (BatchesRecord older : olderVersions) {
+            // Oldest first: a line whose key an earlier version has is no fix of a later version's line.
+            for (BatchesRecord older : olderVersions.reversed()) {
                 OlderLine sameKey =
                         olderLinesByBatch.getOrDefault(older.getId(), Map.of()).get(line.key());
+                if (sameKey != null && (before == null || isSubmitted(sameKey.line()) || !isSubmitted(before.line()))) {
+                    before = sameKey;
+                }
                 Map<String, Lookalikes> byContent = lookalikesByBatch.getOrDefault(older.getId(), Map.of());
-                Lookalikes lookalikes = sameKey != null || byContent.isEmpty()
+                Lookalikes lookalikes = before != null || byContent.isEmpty()
                         ? null
                         : byContent.get(contentWithoutKey(correction, now));
                 if (lookalikes != null
                         && lookalikes.added().size() < lookalikes.rejected().size()) {
                     lookalikes.added().add(now);
                     addedLookalikes.add(now.line());
-                }
-                if (sameKey != null && (before == null || isSubmitted(sameKey.line()))) {
-                    before = sameKey;
                 }
             }
             if (before == null) {
@@ -251,7 +255,8 @@ final class CorrectionComparison {
             cells.put(header.get(i), line.cells().get(i));
         }
         cells.remove("operation_key");
-        if (cells.containsKey(EXPORT_PREFIX + "line")) {
+        String rowNumber = cells.get(EXPORT_PREFIX + "line");
+        if (rowNumber != null) {
             // The order number may come from the same column as the ID.
             cells.values()
                     .removeAll(ID_COLUMNS.stream()
@@ -261,6 +266,11 @@ final class CorrectionComparison {
                     .removeIf(column -> column.startsWith(EXPORT_PREFIX) && !column.equals(EXPORT_PREFIX + "item"));
         }
         cells.values().removeIf(String::isEmpty);
+        // With one amount for all, such rows all look alike. Only the same row of an equally long file is the same
+        // customer.
+        if (rowNumber != null && NAMING_COLUMNS.stream().noneMatch(cells::containsKey)) {
+            cells.put(EXPORT_PREFIX + "line", rowNumber + " of " + batch.getLineCount());
+        }
         return Sha256.hex(BatchRows.toJson(cells));
     }
 }

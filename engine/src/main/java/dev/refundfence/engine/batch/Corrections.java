@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jooq.Condition;
 import org.jooq.Record1;
 import org.jooq.Select;
@@ -65,7 +66,7 @@ final class Corrections {
 
     /**
      * Makes {@code correction} correct the newest version of a batch, without storing it, and pauses the versions that have lines to
-     * submit. They stay paused if the correction is cancelled or expires, because somebody has said that they are wrong.
+     * submit. They stay paused if the correction is cancelled or expires, because somebody has said that they are wrong. For the same reason, a preview now needs an approval.
      */
     static void attach(Tx tx, BatchesRecord correction, long correctedId) {
         BatchesRecord newest = lockNewestVersion(tx, correctedId);
@@ -81,6 +82,9 @@ final class Corrections {
                 BatchRows.changeToPaused(tx, older, BatchPauseReason.OPERATOR, operator, null);
                 Batches.auditIfByOperator(
                         tx, older, operator, OperatorActions.Kind.PAUSE_BATCH, "a corrected file was uploaded");
+            } else if (older.getStartedAt() == null && !older.getNeedsApproval()) {
+                older.setNeedsApproval(true);
+                older.update();
             }
         }
     }
@@ -121,10 +125,35 @@ final class Corrections {
         return versions;
     }
 
-    /** Whether the batch was made by checking a replaced batch again. */
-    static boolean retriesDroppedLines(Tx tx, BatchesRecord batch) {
-        return batch.getSourceId() != null
-                && tx.fetchExists(BATCHES, BATCHES.ID.eq(batch.getSourceId()), BATCHES.REPLACED_BY.isNotNull());
+    /** Whether the batch is a correction or was replaced by one, or checks the lines of such a batch again. */
+    static boolean hasOtherVersions(Tx tx, BatchesRecord batch) {
+        return batch.getCorrectsId() != null
+                || batch.getReplacedBy() != null
+                || (batch.getSourceId() != null
+                        && hasOtherVersions(tx, tx.fetchSingle(BATCHES, BATCHES.ID.eq(batch.getSourceId()))));
+    }
+
+    /** All batches that this one corrects or checks again, directly or not, even those that are already replaced. */
+    static List<Long> readEarlierIds(Tx tx, BatchesRecord batch) {
+        Long id = batch.getCorrectsId() == null ? batch.getSourceId() : batch.getCorrectsId();
+        return id == null
+                ? List.of()
+                : Stream.concat(Stream.of(id), readEarlierIds(tx, tx.fetchSingle(BATCHES, BATCHES.ID.eq(id))).stream())
+                        .toList();
+    }
+
+    /** The newest correction of this batch that was cancelled, or has expired; null if there is none. */
+    static @Nullable BatchesRecord findAbandoned(Tx tx, BatchesRecord batch) {
+        return tx.selectFrom(BATCHES.forceIndex("ix_batches_caller"))
+                .where(
+                        BATCHES.CALLER.eq(batch.getCaller()),
+                        BATCHES.ID.gt(batch.getId()),
+                        BATCHES.CORRECTS_ID.eq(batch.getId()))
+                .and(BATCHES.STATE.eq(BatchState.CANCELLED))
+                .and(BATCHES.STARTED_AT.isNull())
+                .orderBy(BATCHES.ID.desc())
+                .limit(1)
+                .fetchOne();
     }
 
     /** False for a preview that somebody has cancelled, or whose lines were moved to a new batch. */

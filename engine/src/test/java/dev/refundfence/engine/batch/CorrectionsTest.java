@@ -13,6 +13,7 @@ import dev.refundfence.engine.batch.Batches.CommandResult;
 import dev.refundfence.engine.batch.Batches.RejectionReason;
 import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.types.BatchState;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -20,6 +21,8 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A corrected file replaces what its batch has not submitted, and no customer drops out unnoticed. Ann uploads, and Bob approves. */
 @Tag("service")
@@ -265,6 +268,78 @@ class CorrectionsTest {
     }
 
     @Test
+    void unconfirmed_line_with_a_new_key_still_needs_confirmation_when_checked_again() {
+        long wrong = shop.approved(List.of(ticket(1, 450)));
+        shop.runAndSend();
+        long right = shop.corrected(wrong, List.of(carrying("new-1", "order-1", "debit-1", 4_500L)));
+        shop.start(right, BOB);
+        shop.runAndSend();
+
+        assertThat(shop.lines(shop.checkedAgain(right, ANN)).getFirst().warnings())
+                .containsExactly(LineWarning.MAY_BE_PAID);
+    }
+
+    @Test
+    void withdrawn_line_protects_a_payment_that_was_not_registered() {
+        long first = shop.checked(ANN, List.of(BatchFixture.line("old-1", "order-1", 1_500L)));
+        shop.store.engine.withdrawals.withdrawLine(Scope.ALL, first, 1, "ann", "voucher");
+
+        assertThat(shop.lines(shop.checked(ANN, tickets(1))).getFirst().warnings())
+                .containsExactly(LineWarning.LINE_WITHDRAWN);
+    }
+
+    @Test
+    void withdrawn_line_with_a_mistyped_id_protects_its_order() {
+        List<String> header = List.of("operation_key", "order_number");
+        long wrong = upload(
+                header,
+                null,
+                new BatchLine.Parsed(2, List.of("typo", "order-1"), BatchFixture.line("typo", "ordre-1", 1_500L)));
+        shop.store.engine.withdrawals.withdrawLine(Scope.ALL, wrong, 1, "ann", "voucher");
+
+        assertThat(shop.lines(upload(header, wrong, withKey(1), withKey(2))))
+                .extracting(BatchFixture::codeOrWarnings)
+                .containsExactly("line_withdrawn", null);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'1 2', 0", "'3', 1", "'1 3 4', 1"})
+    void export_row_without_a_name_is_fixed_only_in_its_own_place(String tickets, int dropped) {
+        List<String> header = List.of("operation_key", "export.line");
+        long wrong = upload(
+                header,
+                null,
+                new BatchLine.Parsed(2, List.of("k-1", "2"), ticket(1, 1_500)),
+                new BatchLine.Parsed(3, List.of("typo", "3"), BatchFixture.line("typo", "ordre-2", 1_500L)));
+        shop.start(wrong, BOB);
+        shop.runAndSend();
+        List<BatchLine> rows = new ArrayList<>();
+        for (String number : tickets.split(" ", -1)) {
+            rows.add(new BatchLine.Parsed(
+                    rows.size() + 2L,
+                    List.of("k-" + number, "" + (rows.size() + 2)),
+                    ticket(Integer.parseInt(number), 1_500)));
+        }
+
+        assertThat(changes(upload(header, wrong, rows.toArray(BatchLine[]::new)))
+                        .dropped()
+                        .lines())
+                .isEqualTo(dropped);
+    }
+
+    @Test
+    void preview_needs_an_approval_after_its_correction_is_cancelled() {
+        long wrong = shop.checked(BatchFixture.CALLER, tickets(2));
+        long correction = shop.corrected(wrong, tickets(1));
+        shop.batches.cancel(correction, BOB, "a typo");
+
+        assertRejected(shop.start(wrong, BatchFixture.CALLER), RejectionReason.APPROVAL_REQUIRED);
+        assertThat(shop.batches.findAbandonedCorrection(Scope.ALL, wrong))
+                .map(Batch::id)
+                .contains(correction);
+    }
+
+    @Test
     void dropped_line_that_was_paid_under_a_new_key_needs_confirmation() {
         long wrong = shop.checked(ANN, List.of(ticket(1, 4_500)));
         shop.start(shop.corrected(wrong, List.of(carrying("new-1", "order-1", "debit-1", 450L))), BOB);
@@ -313,14 +388,11 @@ class CorrectionsTest {
     }
 
     private long upload(Long correctsId, BatchLine... lines) {
-        var file = new BatchUploads.FileInfo(
-                StoreFixture.SHOP,
-                "ann",
-                "festival.csv",
-                List.of("operation_key", "payment_id"),
-                ",",
-                null,
-                correctsId);
+        return upload(List.of("operation_key", "payment_id"), correctsId, lines);
+    }
+
+    private long upload(List<String> header, Long correctsId, BatchLine... lines) {
+        var file = new BatchUploads.FileInfo(StoreFixture.SHOP, "ann", "festival.csv", header, ",", null, correctsId);
         long id = shop.store
                 .engine
                 .batchUploads
