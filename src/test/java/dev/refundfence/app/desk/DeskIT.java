@@ -267,7 +267,7 @@ class DeskIT {
                         .follow("Continue on the payment page")
                         .assertAccessible()
                         .text())
-                .contains("Recorded as refunded, but now unconfirmed: €15.00", "Not subtracted from balance");
+                .contains("Recorded as refunded, but possibly unpaid: €15.00", "Not subtracted from balance");
     }
 
     @Test

@@ -1,6 +1,7 @@
 package dev.refundfence.engine.report;
 
 import static dev.refundfence.engine.db.Filters.within;
+import static dev.refundfence.engine.schema.Tables.CASES;
 import static dev.refundfence.engine.schema.Tables.MONEY_MOVEMENTS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
@@ -9,6 +10,7 @@ import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.db.Tx;
 import dev.refundfence.engine.refund.WaitingRefunds;
+import dev.refundfence.engine.types.CaseReason;
 import dev.refundfence.refund.RefundState;
 import java.math.BigInteger;
 import java.time.Instant;
@@ -33,7 +35,7 @@ public record DailyRefundTotals(Transactions transactions) {
         /** The {@linkplain MovementTotal#net net} of the day's movements, whenever their refunds were requested. */
         PAID,
         ON_ITS_WAY,
-        /** Held or in manual review. */
+        /** Held, in manual review, or closed by a manual payout that has bounced. */
         STOPPED,
         /** Also a refund whose money came back. */
         FAILED
@@ -100,8 +102,17 @@ public record DailyRefundTotals(Transactions transactions) {
         Field<Integer> hour = hourSince(from, REFUND_JOBS.CREATED_AT);
         Field<RefundState> state = REFUND_JOBS.STATE;
         Condition isHeld = state.eq(RefundState.READY).and(REFUND_JOBS.NEXT_RUN_AT.isNull());
+        Condition isUnpaidAfterAll = state.eq(RefundState.PAID_ANOTHER_WAY)
+                .andExists(DSL.selectOne()
+                        .from(CASES)
+                        .where(
+                                CASES.CALLER.eq(REFUND_JOBS.CALLER),
+                                CASES.PAYMENT_ID.eq(REFUND_JOBS.PAYMENT_ID),
+                                CASES.JOB_ID.eq(REFUND_JOBS.ID))
+                        .and(CASES.REASON.eq(CaseReason.NOT_PAID_AFTER_ALL))
+                        .and(CASES.ACCEPTED.isFalse()));
         Field<String> outcome = DSL.when(state.in(RefundState.FAILED, RefundState.RETURNED), Outcome.FAILED.name())
-                .when(state.eq(RefundState.MANUAL_REVIEW).or(isHeld), Outcome.STOPPED.name())
+                .when(state.eq(RefundState.MANUAL_REVIEW).or(isHeld).or(isUnpaidAfterAll), Outcome.STOPPED.name())
                 .when(state.in(RefundState.READY, RefundState.RUNNING), Outcome.ON_ITS_WAY.name())
                 .as("outcome_today");
         var groups = tx.select(hour, outcome, REFUND_JOBS.CURRENCY, DSL.count(), DSL.sum(REFUND_JOBS.AMOUNT_MINOR))

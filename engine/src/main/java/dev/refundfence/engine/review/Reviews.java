@@ -253,15 +253,8 @@ public final class Reviews {
                 .otherwise(REFUND_JOBS.WAITS_FOR.coerce(String.class));
         Field<Long> proposal = DSL.when(inReview, waitingProposalId())
                 .when(REFUND_JOBS.WAITS_FOR.eq(new WaitsFor.Held(HoldReason.APPROVAL)), SEND_PROPOSAL_ID);
-        // A refund that was made from a part of an item is listed by itself if it fails, so the item must not count
-        // that part too.
-        Field<Long> rest = REFUND_JOBS.AMOUNT_MINOR.minus(
-                Jobs.madeFromMinor(REFUND_JOBS.CALLER, REFUND_JOBS.PAYMENT_ID, REFUND_JOBS.OPERATION_KEY));
         Field<Long> amount = DSL.coalesce(
-                DSL.when(
-                        REFUND_JOBS.WAITS_FOR.in(WaitsFor.followUps()),
-                        DSL.nullif(DSL.greatest(rest, DSL.inline(0L)), DSL.inline(0L))),
-                REFUND_JOBS.AMOUNT_MINOR);
+                DSL.when(REFUND_JOBS.WAITS_FOR.in(WaitsFor.followUps()), restOfItem()), REFUND_JOBS.AMOUNT_MINOR);
         return all.unionAll(selectOpenReview(reason, amount, REFUND_JOBS.WAITING_SINCE, proposal)
                         .from(WaitingRefunds.joinRefunds(refunds)
                                 .straightJoin(PAYMENTS)
@@ -271,7 +264,30 @@ public final class Reviews {
     }
 
     /**
-     * A proposal as its approver sees it; only its {@code status} changes. {@code operationKey} is null if it is about a payment.
+     * What is left of the selected refund, which ended unpaid; null if nothing is. Refunds that were made from a part of it do not count,
+     * because each is listed by itself if it fails. Nor does the money about which operators have answered {@code already_paid}.
+     */
+    private static Field<Long> restOfItem() {
+        Field<Long> seenBefore = DSL.field(DSL.select(REVIEW_RESOLUTIONS.SEEN_MINOR)
+                .from(REVIEW_RESOLUTIONS.forceIndex("ix_review_resolutions_job"))
+                .where(
+                        REVIEW_RESOLUTIONS.JOB_ID.eq(REFUND_JOBS.ID),
+                        REVIEW_RESOLUTIONS.RESOLUTION.eq(Resolution.ALREADY_PAID),
+                        REVIEW_RESOLUTIONS.APPLIED_AT.isNotNull())
+                .orderBy(REVIEW_RESOLUTIONS.ID.desc())
+                .limit(1));
+        Field<Long> covered = DSL.when(
+                        REFUND_JOBS.STATE.eq(RefundState.PAID_ANOTHER_WAY),
+                        DSL.greatest(REFUND_JOBS.SEEN_MINOR.minus(seenBefore), DSL.inline(0L)))
+                .otherwise(0L);
+        Field<Long> rest = REFUND_JOBS
+                .AMOUNT_MINOR
+                .minus(covered)
+                .minus(Jobs.madeFromMinor(REFUND_JOBS.CALLER, REFUND_JOBS.PAYMENT_ID, REFUND_JOBS.OPERATION_KEY));
+        return DSL.nullif(DSL.greatest(rest, DSL.inline(0L)), DSL.inline(0L));
+    }
+
+    /** A proposal as its approver sees it; only its {@code status} changes. {@code operationKey} is null if it is about a payment.
      * {@code effect} is text such as {@code send 15.00 EUR}. {@code effectKind}, {@code effectMinor} and {@code effectCurrency} are its
      * parts, and are null for {@code Resolution.SEND}.
      */

@@ -80,9 +80,11 @@ record Replacements(Map<Item, List<Long>> madeFrom, Map<Item, String> parents) {
             return null;
         }
 
+        List<PaymentBooks.Refund> latest =
+                direct.stream().flatMap(other -> latest(refund, other, books)).toList();
         return new Replacement(
-                direct.getLast().operationKey(),
-                paidByAll(direct, books),
+                latest.getLast().operationKey(),
+                paidByAll(latest, books),
                 sumMinor(direct),
                 descendants(refund, refund.operationKey(), books).stream()
                         .mapToLong(other -> paidOrReservedMinor(other, books))
@@ -112,6 +114,16 @@ record Replacements(Map<Item, List<Long>> madeFrom, Map<Item, String> parents) {
                         .filter(other -> !ancestors.contains(other.operationKey()))
                         .map(PaymentBooks.Refund::id)
                         .collect(Collectors.toSet());
+    }
+
+    /** The refund itself, or else what was made in its place after it failed too. */
+    private Stream<PaymentBooks.Refund> latest(Refund ofPayment, PaymentBooks.Refund refund, CompleteBooks books) {
+        List<PaymentBooks.Refund> next = madeFrom(ofPayment, refund.operationKey(), books).stream()
+                .filter(later -> later.id() > refund.id())
+                .toList();
+        return refund.isReportedToCallerAsPaid() || sumMinor(next) < refund.amountMinor()
+                ? Stream.of(refund)
+                : next.stream().flatMap(later -> latest(ofPayment, later, books));
     }
 
     private static long sumMinor(List<PaymentBooks.Refund> refunds) {

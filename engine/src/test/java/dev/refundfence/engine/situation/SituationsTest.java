@@ -146,6 +146,7 @@ class SituationsTest {
         desk.apply(desk.proposal(job, Resolution.ALREADY_PAID));
 
         assertThat(store.situation(job).owed()).isEqualTo(new Money(900, "EUR"));
+        assertThat(inbox()).extracting(OpenReview::amountMinor).containsExactly(900L);
     }
 
     @Test
@@ -205,9 +206,10 @@ class SituationsTest {
     @Test
     void customer_is_told_the_sum_of_the_parts() {
         long job = returned();
-        paid(madeFrom(
-                job, new Debt.Part(new UnpaidItem.OfKey(store.rows.key(job).operationKey())), 600));
+        long part = store.returned(paid(madeFrom(
+                job, new Debt.Part(new UnpaidItem.OfKey(store.rows.key(job).operationKey())), 600)));
         paid(madeFrom(job, new UnpaidItem.OfKey(store.rows.key(job).operationKey()), 900));
+        paid(madeFrom(job, new UnpaidItem.OfKey(store.rows.key(part).operationKey()), 600));
 
         assertThat(store.situation(job))
                 .extracting(Situation::status, Situation::amount)

@@ -24,7 +24,6 @@ import dev.refundfence.engine.review.Reviews.OpenReview;
 import dev.refundfence.engine.review.rules.OtherRefundTotals;
 import dev.refundfence.engine.situation.Situations;
 import dev.refundfence.engine.situation.rules.InboxCause;
-import dev.refundfence.engine.situation.rules.NextStep;
 import dev.refundfence.engine.situation.rules.Situation;
 import dev.refundfence.engine.types.HoldReason;
 import java.time.Duration;
@@ -94,12 +93,7 @@ public class InboxController {
             @Nullable String form) {}
 
     /** An entry about a refund or a payment. {@code isOwn}: whether the user has proposed its decision. */
-    record Row(
-            OpenReview item,
-            InboxStep step,
-            boolean isOwn,
-            boolean isPossiblySettled,
-            @Nullable Money difference) {}
+    record Row(OpenReview item, InboxStep step, boolean isOwn, boolean isPossiblySettled) {}
 
     @GetMapping("/desk")
     @PreAuthorize("hasRole('VIEWER')")
@@ -174,13 +168,7 @@ public class InboxController {
                             : InboxStep.of(situation.next());
                     boolean isOwn = own.contains(item.awaitingApproval());
                     return new Row(
-                            item,
-                            step.seenBy(user, isOwn),
-                            isOwn,
-                            situation != null && situation.isPossiblySettled(),
-                            situation != null && situation.next() == NextStep.REFUND_DIFFERENCE
-                                    ? situation.owed()
-                                    : null);
+                            item, step.seenBy(user, isOwn), isOwn, situation != null && situation.isPossiblySettled());
                 })
                 .toList();
     }

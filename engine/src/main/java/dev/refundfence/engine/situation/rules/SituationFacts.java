@@ -75,7 +75,7 @@ public record SituationFacts(
      * The refunds that were made in this one's place. Each has taken over its amount for good: if it fails, it enters the inbox itself.
      *
      * @param operationKey the key of the newest
-     * @param paid null unless they have all succeeded, and nothing contradicts their payouts
+     * @param paid null unless they, or their own replacements, have all succeeded, and nothing contradicts their payouts
      * @param requestedMinor the sum of their amounts
      * @param paidOrReservedMinor what they and their own replacements have paid, or are about to
      */

@@ -239,7 +239,10 @@ record StepRules(SituationFacts facts, MoneyStatus status) {
         if (facts.effectiveReplacement() != null) {
             actions.add(Action.OPEN_NEW_REFUND);
         }
-        if (!facts.openCases().isEmpty() || warning(cause()) != null || status == MoneyStatus.MAYBE_PAID_OTHERWISE) {
+        if (!facts.openCases().isEmpty()
+                || warning(cause()) != null
+                || status == MoneyStatus.MAYBE_PAID_OTHERWISE
+                || status == MoneyStatus.REPLACED) {
             actions.add(Action.OPEN_PAYMENT);
         }
         actions.removeIf(action -> !isPossibleNow(action));
