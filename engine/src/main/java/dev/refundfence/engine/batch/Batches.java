@@ -164,7 +164,7 @@ public record Batches(Transactions transactions, Cancellations cancellations, Op
                 .map(Batch::of));
     }
 
-    /** What approving this correction changes; empty unless it is a correction that awaits approval. Takes seconds for 100,000 lines. */
+    /** What approving this correction changes; empty unless it is a correction that awaits approval. Reads every line of each version. */
     public Optional<FileChanges> compare(Scope scope, long id) {
         return findComparison(scope, id).map(CorrectionComparison::summarize);
     }

@@ -66,10 +66,13 @@ public record LineSearch(Transactions transactions) {
 
     /**
      * The line that a batch's refund was made from.
-     *
      * @param name as {@link FoundLine#name}
+     * @param occasion as {@link Batch#occasion}
      */
-    public record Origin(Position position, @Nullable String name) {}
+    public record Origin(
+            Position position,
+            @Nullable String name,
+            @Nullable String occasion) {}
 
     /**
      * The lines whose customer starts with the text, or whose order number, key, payment id or provider's payment id is the text. Case does
@@ -137,7 +140,10 @@ public record LineSearch(Transactions transactions) {
                                 BATCH_LINES.BATCH_ID,
                                 BATCH_LINES.LINE,
                                 BATCH_LINES.ORDER_NUMBER,
-                                BATCH_LINES.CUSTOMER)
+                                BATCH_LINES.CUSTOMER,
+                                DSL.field(DSL.select(BATCHES.OCCASION)
+                                        .from(BATCHES)
+                                        .where(BATCHES.ID.eq(BATCH_LINES.BATCH_ID))))
                         .from(REFUND_JOBS.forceIndex("uk_refund_jobs_caller_operation_key"))
                         .straightJoin(BATCH_VERDICTS.forceIndex("ix_batch_verdicts_refund_key"))
                         .on(
@@ -153,7 +159,9 @@ public record LineSearch(Transactions transactions) {
                 .collect(Collectors.toMap(
                         row -> refundKey(row.value1(), row.value2()),
                         row -> new Origin(
-                                new Position(row.value3(), row.value4()), FoundLine.nameOf(row.value5(), row.value6())),
+                                new Position(row.value3(), row.value4()),
+                                FoundLine.nameOf(row.value5(), row.value6()),
+                                row.value7()),
                         (first, second) -> first));
     }
 

@@ -88,7 +88,7 @@ class LineSearchTest {
                 .containsExactly(new FoundLine.Refund(key("k-1"), RefundState.SUCCEEDED));
         assertThat(search.origins(Scope.ALL, List.of(key("k-1"), key("unknown")))
                         .values())
-                .containsExactly(new LineSearch.Origin(new Position(id, 1), "#1001 · Jane.Doe@example.com"));
+                .containsExactly(new LineSearch.Origin(new Position(id, 1), "#1001 · Jane.Doe@example.com", null));
     }
 
     @Test

@@ -188,15 +188,16 @@ class Inbox implements InboxGauge.Source {
     private static Task awaitingApproval(Batch batch) {
         String uploader =
                 Objects.requireNonNullElse(batch.uploadedBy(), batch.caller().value());
+        boolean canBeApproved = batch.outdatedBy() == null && !batch.hasNothingToApprove();
         return new Task(
                 "batch_approval",
                 "approve batch " + batch.id(),
                 1,
-                InboxStep.APPROVE,
+                canBeApproved ? InboxStep.APPROVE : InboxStep.CHECK,
                 message(previewTitleKey(batch), title(batch)),
                 message("inbox.batch_lines", batch.lines(), uploader),
                 link(batch),
-                batch.uploadedBy(),
+                canBeApproved ? batch.uploadedBy() : null,
                 batch.createdAt());
     }
 

@@ -165,7 +165,7 @@ class BatchPagesTest {
         assertThat(preview.send("/desk/batch/approve").text())
                 .contains("The batch was not approved", "This preview is outdated")
                 .doesNotContain("€15.00");
-        assertThat(bob.open("/desk").text()).contains(payment + ".csv is outdated");
+        assertThat(bob.open("/desk").text()).contains("Check Batch " + payment + ".csv is outdated");
     }
 
     @Test
