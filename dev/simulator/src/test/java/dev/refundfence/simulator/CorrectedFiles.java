@@ -393,6 +393,8 @@ final class CorrectedFiles {
                     .as("the lines of batch %d in the inbox", batch.id())
                     .isNotNull();
             unpaid.lines.forEach(line -> noticed.add(line.customer));
+            // It may be a correction, and would then keep us from looking at an earlier version.
+            shop.batches.cancel(unpaid.id, ANN, "only looked");
         }
     }
 
