@@ -263,10 +263,8 @@ class DeskIT {
                 "a case",
                 "return-40212",
                 () -> ann.open("/desk?cause=not_paid_after_all").text().contains("return-40212"));
-        assertThat(ann.follow("return-40212")
-                        .follow("Continue on the payment page")
-                        .assertAccessible()
-                        .text())
+        assertThat(ann.follow("return-40212").text()).contains("Not refunded after all", "decide again below");
+        assertThat(ann.follow("View the payment").assertAccessible().text())
                 .contains("Recorded as refunded, but possibly unpaid: €15.00", "Not subtracted from balance");
     }
 

@@ -162,8 +162,17 @@ class BatchPagesController {
     }
 
     private BatchView viewOf(Batch batch, CurrentUser user) {
+        Batch correction = batches.findCorrection(user.scope(), batch.id()).orElse(null);
+        boolean mayContinue =
+                correction == null && (batch.state() == BatchState.CHECKED || batch.state() == BatchState.PAUSED);
         return new BatchView(
-                batch, batches.findCorrection(user.scope(), batch.id()).orElse(null), user);
+                batch,
+                correction,
+                mayContinue
+                        ? batches.findAbandonedCorrection(user.scope(), batch.id())
+                                .orElse(null)
+                        : null,
+                user);
     }
 
     private static String stateToken(Batch batch, CurrentUser user) {

@@ -10,8 +10,10 @@ import org.jspecify.annotations.Nullable;
  * What a batch's pages say about its state, and which actions they offer to the user.
  *
  * @param correction the batch's corrected file that is being checked or awaits approval; null if there is none
+ * @param abandoned a corrected file that was cancelled or has expired; null if there is none, or if the batch has nothing to start or resume
  */
-record BatchView(Batch batch, @Nullable Batch correction, CurrentUser user) {
+record BatchView(
+        Batch batch, @Nullable Batch correction, @Nullable Batch abandoned, CurrentUser user) {
 
     /** Whether the preview can be started as it is. */
     public boolean isCurrentPreview() {
