@@ -20,7 +20,7 @@ GRANT SELECT, INSERT, UPDATE (sha256, state, pause, note, line_count, checked_li
     corrects_id, replaced_by, outdated_by), DELETE ON `${schema}`.batches TO ${accounts};
 GRANT SELECT, INSERT, DELETE ON `${schema}`.batch_lines TO ${accounts};
 GRANT SELECT, INSERT, DELETE ON `${schema}`.waiting_files TO ${accounts};
-GRANT SELECT, INSERT, UPDATE (verdict, code, message, warnings, payment_id, waiting_at, fixed_in_line) ON `${schema}`.batch_verdicts TO ${accounts};
+GRANT SELECT, INSERT, UPDATE (verdict, code, message, warnings, payment_id, waiting_at, fixed_in_batch, fixed_in_line) ON `${schema}`.batch_verdicts TO ${accounts};
 GRANT SELECT, INSERT ON `${schema}`.provider_observations TO ${accounts};
 GRANT SELECT, INSERT, UPDATE (lines_done, progress_at, stored_at, compared_at, open_differences, count_due_at) ON `${schema}`.settlement_files TO ${accounts};
 GRANT SELECT, INSERT ON `${schema}`.settlement_lines TO ${accounts};

@@ -11,9 +11,10 @@ ALTER TABLE batches
     ADD COLUMN replaced_by  BIGINT       NULL,
     ADD COLUMN outdated_by  BIGINT       NULL;
 
--- fixed_in_line: the line of the batch's correction that has taken over this line under another key.
+-- fixed_in_batch, fixed_in_line: the line of a later version that has taken over this line under another key.
 -- seen_withdrawn: how many withdrawn lines of the payment the preview warned of.
 ALTER TABLE batch_verdicts
+    ADD COLUMN fixed_in_batch BIGINT NULL,
     ADD COLUMN fixed_in_line  INT NULL,
     ADD COLUMN seen_withdrawn INT NULL;
 

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -44,7 +45,7 @@ final class CorrectionComparison {
     private final BatchesRecord correction;
     private final List<BatchesRecord> olderVersions;
 
-    private final Map<Long, Map<Integer, Integer>> fixedLinesByBatch = new HashMap<>();
+    private final Map<Long, Map<Integer, FoundLine.Position>> fixedLinesByBatch = new HashMap<>();
     private final Map<Long, Instant> lastUnpaidAtByBatch = new HashMap<>();
     private final Tally<Change> changed = new Tally<>();
     private final Tally<Change> tooLate = new Tally<>();
@@ -67,8 +68,17 @@ final class CorrectionComparison {
         }
     }
 
-    /** Lines with the same {@linkplain #contentWithoutKey content}: the rejected ones of an older batch, and the correction's new ones. */
-    private record Lookalikes(List<OlderLine> rejected, List<LineResult> added) {}
+    /** Lines with the same {@linkplain #contentWithoutKey content}: the unpaid ones of an older batch, and the new ones of later versions. */
+    private record Lookalikes(
+            List<OlderLine> rejected, List<OlderLine> added, Map<@Nullable String, Long> batchByAddedKey) {
+
+        /** Several versions may list the same fix. Returns whether the line was taken. */
+        boolean offer(OlderLine line) {
+            return added.size() < rejected.size()
+                    && batchByAddedKey.computeIfAbsent(line.line().key(), first -> line.batchId()) == line.batchId()
+                    && added.add(line);
+        }
+    }
 
     CorrectionComparison(Transactions transactions, BatchesRecord correction) {
         this.transactions = transactions;
@@ -84,6 +94,19 @@ final class CorrectionComparison {
         }
         for (int after = 0; after < correction.getLineCount(); after += LINES_PER_CHUNK) {
             compareChunk(after, lookalikesByBatch);
+        }
+        // The correction may lack a line that the version before it has fixed.
+        for (int i = 0; i + 1 < olderVersions.size(); i++) {
+            BatchesRecord version = olderVersions.get(i);
+            List<BatchesRecord> earlier = olderVersions.subList(i + 1, olderVersions.size());
+            if (earlier.stream()
+                    .anyMatch(older -> !lookalikesByBatch
+                            .getOrDefault(older.getId(), Map.of())
+                            .isEmpty())) {
+                for (int after = 0; after < version.getLineCount(); after += LINES_PER_CHUNK) {
+                    matchChunk(version, earlier, after, lookalikesByBatch);
+                }
+            }
         }
         lookalikesByBatch.values().forEach(groups -> groups.values().forEach(this::match));
     }
@@ -104,8 +127,8 @@ final class CorrectionComparison {
                 new FileChanges.Dropped(dropped.count, amounts, List.copyOf(dropped.first)));
     }
 
-    /** For each line of an older batch that was fixed under another key, the correction's line. */
-    Map<Integer, Integer> fixedLines(long batchId) {
+    /** For each line of an older batch that was fixed under another key, the line that has fixed it. */
+    Map<Integer, FoundLine.Position> fixedLines(long batchId) {
         return fixedLinesByBatch.getOrDefault(batchId, Map.of());
     }
 
@@ -117,7 +140,7 @@ final class CorrectionComparison {
 
     /** Drops the unpaid lines whose key no newer version has. Those that may have been fixed under another key are returned instead. */
     private Map<String, Lookalikes> findMissingLines(BatchesRecord older, List<Long> newerVersions) {
-        Map<String, Lookalikes> byContent = new TreeMap<>();
+        Map<String, Lookalikes> byContent = new LinkedHashMap<>();
         for (int after = 0; after < older.getLineCount(); after += LINES_PER_CHUNK) {
             List<UnpaidLines.Unpaid> unpaid = new UnpaidLines(transactions, older).readAfter(after);
             unpaid.forEach(line -> lastUnpaidAtByBatch.merge(
@@ -130,14 +153,17 @@ final class CorrectionComparison {
                     continue;
                 }
                 var missing = new OlderLine(older.getId(), BatchReports.toResult(older, line, null));
-                if (line.verdict() == LineVerdict.REJECTED
-                        && line.checked().getProvider() == null
+                boolean isUnusable =
+                        line.verdict() == LineVerdict.REJECTED && line.checked().getProvider() == null;
+                if ((isUnusable || older.getLineCount().equals(correction.getLineCount()))
                         && line.uploaded().getContentSince() != null
                         && ++rejectedToMatch <= MAX_REJECTED_TO_MATCH) {
                     byContent
                             .computeIfAbsent(
-                                    contentWithoutKey(older, missing.line()),
-                                    first -> new Lookalikes(new ArrayList<>(), new ArrayList<>()))
+                                    isUnusable
+                                            ? contentWithoutKey(older, missing.line())
+                                            : contentInPlace(older, missing.line()),
+                                    first -> new Lookalikes(new ArrayList<>(), new ArrayList<>(), new HashMap<>()))
                             .rejected()
                             .add(missing);
                 } else {
@@ -158,54 +184,83 @@ final class CorrectionComparison {
     }
 
     private void compareChunk(int after, Map<Long, Map<String, Lookalikes>> lookalikesByBatch) {
-        List<CheckedLine> lines =
-                transactions.read(tx -> CheckedLine.readPage(tx, correction.getId(), null, after, LINES_PER_CHUNK));
-        List<String> keys =
-                lines.stream().flatMap(line -> Stream.ofNullable(line.key())).toList();
-        Map<Long, Map<String, OlderLine>> olderLinesByBatch = new HashMap<>();
-        olderVersions.forEach(
-                older -> olderLinesByBatch.put(older.getId(), transactions.read(tx -> readByKey(tx, older, keys))));
-        for (CheckedLine line : lines) {
-            if (line.verdict() == LineVerdict.LEFT_OUT || line.verdict() == LineVerdict.DUPLICATE) {
-                continue;
-            }
-            LineResult now = BatchReports.toResult(correction, line, null);
-            OlderLine before = null;
-            // Oldest first: a line whose key an earlier version has is no fix of a later version's line.
-            for (BatchesRecord older : olderVersions.reversed()) {
-                OlderLine sameKey =
-                        olderLinesByBatch.getOrDefault(older.getId(), Map.of()).get(line.key());
-                if (sameKey != null && (before == null || isSubmitted(sameKey.line()) || !isSubmitted(before.line()))) {
-                    before = sameKey;
-                }
-                Map<String, Lookalikes> byContent = lookalikesByBatch.getOrDefault(older.getId(), Map.of());
-                Lookalikes lookalikes = before != null || byContent.isEmpty()
-                        ? null
-                        : byContent.get(contentWithoutKey(correction, now));
-                if (lookalikes != null
-                        && lookalikes.added().size() < lookalikes.rejected().size()) {
-                    lookalikes.added().add(now);
-                    addedLookalikes.add(now.line());
-                }
-            }
+        for (Match match : matchChunk(correction, olderVersions, after, lookalikesByBatch)) {
+            Listed before = match.sameKey();
             if (before == null) {
                 addedLines++;
-                continue;
-            }
-            addedLookalikes.remove(now.line());
-            if (differs(before.line(), now)) {
-                (isSubmitted(before.line()) ? tooLate : changed).add(new Change(before, now));
+                if (match.isLookalike()) {
+                    addedLookalikes.add(match.line().line());
+                }
+            } else if (differs(before, match)) {
+                (isSubmitted(before.older().line()) ? tooLate : changed).add(new Change(before.older(), match.line()));
             }
         }
     }
 
-    private static Map<String, OlderLine> readByKey(Tx tx, BatchesRecord older, List<String> keys) {
+    /** {@code sameKey} is null if no earlier version has the line's key. */
+    private record Match(
+            LineResult line,
+            @Nullable String providerPaymentId,
+            @Nullable Listed sameKey,
+            boolean isLookalike) {}
+
+    private record Listed(OlderLine older, @Nullable String providerPaymentId) {}
+
+    /** Finds a version's lines in the earlier versions, and offers its new lines as fixes of their unpaid ones. */
+    private List<Match> matchChunk(
+            BatchesRecord version,
+            List<BatchesRecord> earlier,
+            int after,
+            Map<Long, Map<String, Lookalikes>> lookalikesByBatch) {
+        List<CheckedLine> lines =
+                transactions.read(tx -> CheckedLine.readPage(tx, version.getId(), null, after, LINES_PER_CHUNK));
+        List<String> keys =
+                lines.stream().flatMap(line -> Stream.ofNullable(line.key())).toList();
+        Map<Long, Map<String, Listed>> olderLinesByBatch = new HashMap<>();
+        earlier.forEach(
+                older -> olderLinesByBatch.put(older.getId(), transactions.read(tx -> readByKey(tx, older, keys))));
+
+        List<Match> matches = new ArrayList<>();
+        for (CheckedLine line : lines) {
+            if (line.verdict() == LineVerdict.LEFT_OUT || line.verdict() == LineVerdict.DUPLICATE) {
+                continue;
+            }
+            LineResult now = BatchReports.toResult(version, line, null);
+            Listed before = null;
+            boolean isLookalike = false;
+            // Oldest first: a line whose key an earlier version has is no fix of a later version's line.
+            for (BatchesRecord older : earlier.reversed()) {
+                Listed sameKey =
+                        olderLinesByBatch.getOrDefault(older.getId(), Map.of()).get(line.key());
+                if (sameKey != null
+                        && (before == null
+                                || isSubmitted(sameKey.older().line())
+                                || !isSubmitted(before.older().line()))) {
+                    before = sameKey;
+                }
+                Map<String, Lookalikes> byContent = lookalikesByBatch.getOrDefault(older.getId(), Map.of());
+                if (before == null && !byContent.isEmpty()) {
+                    isLookalike |= Stream.of(contentInPlace(version, now), contentWithoutKey(version, now))
+                            .flatMap(content -> Stream.ofNullable(byContent.get(content)))
+                            .anyMatch(group -> group.offer(new OlderLine(version.getId(), now)));
+                }
+            }
+            matches.add(new Match(now, line.checked().getProviderPaymentId(), before, isLookalike));
+        }
+        return matches;
+    }
+
+    private static Map<String, Listed> readByKey(Tx tx, BatchesRecord older, List<String> keys) {
         List<CheckedLine> lines = CheckedLine.readFirstByKey(tx, older.getId(), keys);
         List<LineResult> results = BatchReports.toResults(tx, older, lines);
-        Map<String, OlderLine> byKey = new HashMap<>();
+        Map<String, Listed> byKey = new HashMap<>();
         for (int i = 0; i < lines.size(); i++) {
             if (!lines.get(i).repeatsKey()) {
-                byKey.put(lines.get(i).key(), new OlderLine(older.getId(), results.get(i)));
+                byKey.put(
+                        lines.get(i).key(),
+                        new Listed(
+                                new OlderLine(older.getId(), results.get(i)),
+                                lines.get(i).checked().getProviderPaymentId()));
             }
         }
         return byKey;
@@ -219,10 +274,13 @@ final class CorrectionComparison {
         };
     }
 
-    private static boolean differs(LineResult before, LineResult now) {
+    private static boolean differs(Listed listed, Match match) {
+        LineResult before = listed.older().line();
+        LineResult now = match.line();
         return now.verdict() != LineVerdict.WITHDRAWN
                 && now.verdict() != LineVerdict.ALREADY_REFUNDED
                 && !(Objects.equals(before.paymentId(), now.paymentId())
+                        && Objects.equals(listed.providerPaymentId(), match.providerPaymentId())
                         && Objects.equals(before.amount(), now.amount()));
     }
 
@@ -234,17 +292,30 @@ final class CorrectionComparison {
         }
         for (int i = 0; i < group.rejected().size(); i++) {
             OlderLine before = group.rejected().get(i);
-            LineResult now = group.added().get(i);
+            OlderLine fix = group.added().get(i);
+            LineResult now = fix.line();
             fixedLinesByBatch
                     .computeIfAbsent(before.batchId(), first -> new HashMap<>())
-                    .put(before.line().line(), now.line());
-            if (addedLookalikes.remove(now.line())) {
+                    .put(before.line().line(), new FoundLine.Position(fix.batchId(), now.line()));
+            if (fix.batchId() == correction.getId() && addedLookalikes.remove(now.line())) {
                 addedLines--;
-                if (differs(before.line(), now)) {
-                    changed.add(new Change(before, now));
-                }
+                changed.add(new Change(before, now));
             }
         }
+    }
+
+    /**
+     * For a valid line whose key was mistyped. Anywhere but in the same row of an equally long file, a line with the same content may be the
+     * customer's second ticket.
+     */
+    private static String contentInPlace(BatchesRecord batch, LineResult line) {
+        return "%s %s %s %d of %d"
+                .formatted(
+                        contentWithoutKey(batch, line),
+                        line.paymentId(),
+                        line.amount(),
+                        line.line(),
+                        batch.getLineCount());
     }
 
     /** A hash of the line's cells, without its key. For an export, also without the payment's ID and the facts about the export's row. */

@@ -183,7 +183,8 @@ final class Corrections {
             comparison
                     .fixedLines(older.getId())
                     .forEach((line, fixedIn) -> tx.update(BATCH_VERDICTS)
-                            .set(BATCH_VERDICTS.FIXED_IN_LINE, fixedIn)
+                            .set(BATCH_VERDICTS.FIXED_IN_BATCH, fixedIn.batchId())
+                            .set(BATCH_VERDICTS.FIXED_IN_LINE, fixedIn.line())
                             .where(BATCH_VERDICTS.BATCH_ID.eq(older.getId()), BATCH_VERDICTS.LINE.eq(line))
                             .execute());
             Instant unpaidUntil = comparison.lastUnpaidAt(older.getId());

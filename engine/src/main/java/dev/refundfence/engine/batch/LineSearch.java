@@ -328,7 +328,7 @@ public record LineSearch(Transactions transactions) {
         private @Nullable Position findReplacement(@Nullable Listing current) {
             Integer fixedIn = row.checked().getFixedInLine();
             if (fixedIn != null) {
-                return new Position(batch.getReplacedBy(), fixedIn);
+                return new Position(row.checked().getFixedInBatch(), fixedIn);
             }
             boolean hasLostItsKey = batch.getReplacedBy() != null && row.repeatsKey();
             return current != null && !hasLostItsKey && isReplacedBy(current) ? current.position() : null;

@@ -7,6 +7,8 @@ import static dev.refundfence.engine.schema.Tables.BATCH_VERDICTS;
 import dev.refundfence.engine.db.Tx;
 import dev.refundfence.engine.schema.tables.records.BatchesRecord;
 import dev.refundfence.engine.types.BatchState;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -28,10 +30,11 @@ record NewerFiles(Map<String, List<String>> paymentsByKey, boolean isCheckedAgai
 
     private static final int LINES_PER_QUERY = 50_000;
 
-    /** The batches that started later. A later version of the file counts too if it was replaced together with this one, unstarted. */
+    /** The batches that started later. A later version of the file counts too if it was replaced together with this one, unstarted. So does a replaced retry of this batch, which now lists those lines itself. */
     static NewerFiles read(Tx tx, BatchesRecord batch, List<CheckedLine> lines) {
-        Condition startedLater =
-                BATCHES.STARTED_AT.gt(Objects.requireNonNullElse(batch.getStartedAt(), batch.getCreatedAt()));
+        Condition startedLater = BATCHES.STARTED_AT
+                .gt(Objects.requireNonNullElse(batch.getStartedAt(), batch.getCreatedAt()))
+                .or(Rechecks.isRecheckOf(batch).and(BATCHES.REPLACED_BY.isNotNull()));
         return batch.getReplacedBy() == null
                 ? read(tx, batch, lines, startedLater, false)
                 : read(
@@ -104,7 +107,7 @@ record NewerFiles(Map<String, List<String>> paymentsByKey, boolean isCheckedAgai
             Tx tx, BatchesRecord batch, List<CheckedLine> lines, Condition which, boolean isCorrected) {
         Condition isNewer = BATCHES.CALLER.eq(batch.getCaller()).and(which);
         Field<String> payment = DSL.coalesce(BATCH_VERDICTS.PROVIDER_PAYMENT_ID, DSL.inline(""));
-        Map<String, List<String>> paymentsByKey = tx.selectDistinct(BATCH_LINES.OPERATION_KEY, payment)
+        var listed = tx.selectDistinct(BATCH_LINES.OPERATION_KEY, payment, BATCH_VERDICTS.PAYMENT_ID)
                 .from(BATCH_LINES.forceIndex("ix_batch_lines_key"))
                 .straightJoin(BATCHES)
                 .on(BATCHES.ID.eq(BATCH_LINES.BATCH_ID))
@@ -114,7 +117,17 @@ record NewerFiles(Map<String, List<String>> paymentsByKey, boolean isCheckedAgai
                 .and(BATCH_LINES.OPERATION_KEY.in(lines.stream()
                         .flatMap(line -> Stream.ofNullable(line.key()))
                         .toList()))
-                .fetchGroups(BATCH_LINES.OPERATION_KEY, payment);
+                .fetch();
+        Map<String, List<String>> paymentsByKey = new HashMap<>();
+        for (var line : listed) {
+            List<String> ids = paymentsByKey.computeIfAbsent(line.value1(), first -> new ArrayList<>());
+            ids.add(line.value2());
+            // A correction may give the shop's payment another ID at the provider.
+            if (isCorrected && line.value3() != null) {
+                ids.add(line.value3());
+            }
+        }
+
         boolean isCheckedAgain = lines.stream().anyMatch(line -> line.key() == null || line.repeatsKey())
                 && tx.fetchExists(BATCHES, isNewer, Rechecks.isRecheckOf(batch));
         return new NewerFiles(paymentsByKey, isCheckedAgain, isCorrected);
@@ -139,6 +152,9 @@ record NewerFiles(Map<String, List<String>> paymentsByKey, boolean isCheckedAgai
         String own = line.checked().getProviderPaymentId();
         return !LineResult.IN_NEWER_FILE.equals(line.checked().getCode())
                 && paymentsByKey.getOrDefault(line.key(), List.of()).stream()
-                        .anyMatch(payment -> own == null || payment.isEmpty() || payment.equals(own));
+                        .anyMatch(payment -> own == null
+                                || payment.isEmpty()
+                                || payment.equals(own)
+                                || (isCorrected && payment.equals(line.checked().getPaymentId())));
     }
 }

@@ -340,6 +340,50 @@ class CorrectionsTest {
     }
 
     @Test
+    void line_that_is_not_owed_leaves_the_batch_whose_retry_was_corrected() {
+        long wrong = shop.checked(ANN, tickets(3));
+        shop.start(shop.corrected(wrong, List.of(ticket(1, 450))), BOB);
+        shop.runAndSend();
+
+        approve(shop.corrected(shop.checkedAgain(wrong, ANN), List.of(ticket(2, 1_500))), "1, 15.00 EUR");
+        shop.runAndSend();
+
+        assertThat(shop.sends()).isEqualTo(2);
+        assertInboxIsEmpty();
+    }
+
+    @Test
+    void line_that_an_unapproved_correction_has_fixed_is_dropped_once() {
+        long wrong = upload(null, withoutKey(1), withKey(2));
+        long fixed = upload(wrong, withKey(1));
+        long last = upload(fixed, withKey(2));
+        assertThat(changes(last).dropped().digest()).isEqualTo("1, 15.00 EUR");
+
+        shop.start(last, BOB);
+        shop.runAndSend();
+        shop.start(shop.checkedAgain(fixed, ANN), BOB);
+        shop.runAndSend();
+
+        assertThat(status(wrong, 1)).isEqualTo(FoundLine.Status.REPLACED);
+        assertInboxIsEmpty();
+    }
+
+    @Test
+    void valid_line_with_a_wrong_key_or_provider_id_is_changed_and_not_dropped() {
+        long wrong = shop.checked(
+                ANN,
+                List.of(carrying("typo", "order-1", "debit-1", 1_500L), carrying("k-2", "order-2", "debit-9", 1_500L)));
+
+        FileChanges changes = changes(shop.corrected(wrong, tickets(2)));
+
+        assertThat(List.of(
+                        changes.addedLines(),
+                        changes.changed().lines(),
+                        changes.dropped().lines()))
+                .containsExactly(0, 2, 0);
+    }
+
+    @Test
     void dropped_line_that_was_paid_under_a_new_key_needs_confirmation() {
         long wrong = shop.checked(ANN, List.of(ticket(1, 4_500)));
         shop.start(shop.corrected(wrong, List.of(carrying("new-1", "order-1", "debit-1", 450L))), BOB);
