@@ -24,7 +24,7 @@ import org.jooq.impl.DSL;
  *
  * @param paymentsByKey for each key of some lines that a newer file lists, the provider's ids of its payments there; "" for an unknown one
  * @param isCheckedAgain whether a newer file was made by checking the batch again, and so has its lines without a usable key
- * @param isCorrected whether a corrected file is among the newer ones
+ * @param isCorrected whether a corrected file has replaced the batch, or awaits its approval
  */
 record NewerFiles(Map<String, List<String>> paymentsByKey, boolean isCheckedAgain, boolean isCorrected) {
 
@@ -130,7 +130,9 @@ record NewerFiles(Map<String, List<String>> paymentsByKey, boolean isCheckedAgai
 
         boolean isCheckedAgain = lines.stream().anyMatch(line -> line.key() == null || line.repeatsKey())
                 && tx.fetchExists(BATCHES, isNewer, Rechecks.isRecheckOf(batch));
-        return new NewerFiles(paymentsByKey, isCheckedAgain, isCorrected);
+        // The approver must see every line that would be in the inbox after the approval.
+        boolean awaitsCorrection = lines.stream().anyMatch(CheckedLine::repeatsKey) && Corrections.isPending(tx, batch);
+        return new NewerFiles(paymentsByKey, isCheckedAgain, isCorrected || awaitsCorrection);
     }
 
     boolean listKeyOf(CheckedLine line) {

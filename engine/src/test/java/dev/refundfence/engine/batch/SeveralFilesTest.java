@@ -207,6 +207,22 @@ class SeveralFilesTest {
     }
 
     @Test
+    void correction_lists_a_customer_whose_shared_key_another_file_has_paid() {
+        long wrong = shop.checked(ANN, List.of(ticket("k-1", 2_000L), carrying("k-1", "order-2", "debit-2", 2_000L)));
+        shop.approved(List.of(ticket("k-1", 2_000L)));
+
+        long right = shop.corrected(wrong, List.of(carrying("k-3", "order-3", "debit-3", 2_000L)));
+
+        assertThat(shop.batches
+                        .compare(Scope.ALL, right)
+                        .orElseThrow()
+                        .dropped()
+                        .first())
+                .extracting(older -> older.line().paymentId())
+                .contains("order-2");
+    }
+
+    @Test
     void line_for_the_payment_of_a_cancelled_line_needs_confirmation() {
         withdrawals.withdrawLine(Scope.ALL, shop.checked(ANN, List.of(ticket("nov-1", 2_000L))), 1, "ann", "voucher");
 
