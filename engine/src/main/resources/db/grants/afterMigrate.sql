@@ -37,6 +37,7 @@ GRANT SELECT, INSERT, UPDATE ON `${schema}`.conflicting_requests TO ${accounts};
 GRANT SELECT, INSERT, UPDATE, DELETE ON `${schema}`.outbox_events TO ${accounts};
 GRANT SELECT, INSERT, UPDATE (version, status, approved_by, approved_at, applied_at) ON `${schema}`.review_resolutions TO ${accounts};
 GRANT SELECT, INSERT, UPDATE ON `${schema}`.provider_controls TO ${accounts};
+GRANT SELECT, INSERT, UPDATE ON `${schema}`.provider_hosts TO ${accounts};
 GRANT SELECT, INSERT, UPDATE ON `${schema}`.recovery_state TO ${accounts};
 GRANT SELECT, INSERT, UPDATE ON `${schema}`.heartbeats TO ${accounts};
 GRANT SELECT, INSERT, DELETE ON `${schema}`.request_nonces TO ${accounts};

@@ -1,4 +1,4 @@
--- Version 0.4.0: corrected files. Version 0.3.0 would pay a replaced batch, so this is a major version, on which it does not start.
+-- Version 0.4.0. Version 0.3.0 would pay a replaced batch, so this is a major version, on which it does not start.
 
 -- For an export: its occasion, its column mapping as JSON, and the waiting file that it was read from at the desk.
 -- corrects_id: the batch that this one replaces when it is approved. replaced_by: the correction that has replaced this one.
@@ -32,3 +32,11 @@ JOIN (
 ) outdated ON outdated.id = b.id
 SET b.outdated_by = outdated.newer_id;
 /* [jooq ignore stop] */
+
+-- The host to which an account's refunds are sent, for providers that only their idempotency keys protect (UsedSettings).
+CREATE TABLE provider_hosts (
+    provider         VARCHAR(32)  NOT NULL,
+    provider_account VARCHAR(128) NOT NULL,
+    host             VARCHAR(255) NOT NULL,
+    CONSTRAINT pk_provider_hosts PRIMARY KEY (provider, provider_account)
+) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;

@@ -48,6 +48,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param allowPlainHttpBearerKeys Whether to accept bearer keys from other machines without TLS. Enable it only if nobody else can read the
  *     traffic.
  * @param providers the providers by name
+ * @param testAccountsOnly Whether to refuse to start with a live account. The Docker Compose stack sets this.
+ * @param acceptedRisks The codes of the risks that you take on purpose. A failed start prints each risk with its code (see docs/how-to/operate.md).
  * @param desk the pages under {@code /desk}
  * @param operators the accounts that have a password
  * @param sso single sign-on for operators
@@ -95,6 +97,8 @@ public record RefundsProperties(
         @DefaultValue @NotEmpty(message = "is empty: configure at least one provider (see docs/providers)")
         Map<String, ProviderProperties> providers,
 
+        @DefaultValue("false") boolean testAccountsOnly,
+        @DefaultValue List<String> acceptedRisks,
         @DefaultValue @Valid Desk desk,
         @DefaultValue List<@Valid Operator> operators,
         @DefaultValue @Valid SsoProperties sso,

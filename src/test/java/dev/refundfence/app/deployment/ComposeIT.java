@@ -79,9 +79,14 @@ class ComposeIT {
                 "application",
                 "src/target/refunds-exec.jar",
                 Map.of(
-                        "REFUNDS_DB_URL", refunds.url(),
-                        "REFUNDS_DB_USER", refunds.user(),
-                        "REFUNDS_DB_PASSWORD", refunds.password()));
+                        "REFUNDS_ACCEPTED_RISKS",
+                        "lost-commits",
+                        "REFUNDS_DB_URL",
+                        refunds.url(),
+                        "REFUNDS_DB_USER",
+                        refunds.user(),
+                        "REFUNDS_DB_PASSWORD",
+                        refunds.password()));
         application.awaitReady();
         ledger.awaitReady();
     }

@@ -1,9 +1,9 @@
 package dev.refundfence.names;
-import japicmp.model.AccessModifier;
 
 import japicmp.cmp.JApiCmpArchive;
 import japicmp.cmp.JarArchiveComparator;
 import japicmp.cmp.JarArchiveComparatorOptions;
+import japicmp.model.AccessModifier;
 import japicmp.model.JApiBehavior;
 import japicmp.model.JApiChangeStatus;
 import japicmp.model.JApiClass;
@@ -36,7 +36,7 @@ final class JavaApi {
     /** Returns a label for each incompatible change, such as {@code RefundClient.cancel(String)}. */
     static Set<String> broken(Path oldJar, Path newJar) {
         var options = new JarArchiveComparatorOptions();
-options.setAccessModifier(AccessModifier.PROTECTED);
+        options.setAccessModifier(AccessModifier.PROTECTED);
         // The jars do not contain Spring, Temporal and the other dependencies.
         options.getIgnoreMissingClasses().setIgnoreAllMissingClasses(true);
         List<JApiClass> all = new JarArchiveComparator(options)

@@ -64,7 +64,10 @@ public final class DatabaseChecks {
         if (!errors.isEmpty()) {
             throw new IllegalStateException("the database needs these changes:\n  - " + String.join("\n  - ", errors));
         }
-        return transactions.read(DatabaseChecks::durabilityWarnings);
+        String obstacle = transactions.read(ReplicationGroup::read).requiredFix();
+        return obstacle == null
+                ? List.of()
+                : List.of("every failover in the replication group will turn on recovery mode: " + obstacle);
     }
 
     /**
@@ -104,22 +107,20 @@ public final class DatabaseChecks {
         }
     }
 
-    private static List<String> durabilityWarnings(Tx tx) {
-        Record server = tx.fetchSingle("SELECT @@innodb_flush_log_at_trx_commit, @@sync_binlog, @@log_bin");
-        List<String> warnings = new ArrayList<>();
-        if (server.get(0, Integer.class) != 1) {
-            warnings.add(
-                    "committed transactions can be lost if the database host crashes: set innodb_flush_log_at_trx_commit=1");
+    /** The server's settings with which a crash of its host can lose committed transactions, each as it should be. */
+    public static List<String> missingDurabilitySettings(Transactions transactions) {
+        Record server = transactions.read(
+                tx -> tx.fetchSingle("SELECT @@innodb_flush_log_at_trx_commit, @@sync_binlog, @@log_bin"));
+        List<String> missing = new ArrayList<>();
+        // MariaDB's value 3 flushes even more often.
+        if (!List.of(1, 3).contains(server.get(0, Integer.class))) {
+            missing.add("innodb_flush_log_at_trx_commit=1");
         }
+        // Crash recovery rolls back a transaction that has not reached the binary log.
         if (server.get(2, Boolean.class) && server.get(1, Integer.class) != 1) {
-            warnings.add(
-                    "committed transactions may never reach the replicas if the database host crashes: set sync_binlog=1");
+            missing.add("sync_binlog=1");
         }
-        String obstacle = ReplicationGroup.read(tx).requiredFix();
-        if (obstacle != null) {
-            warnings.add("every failover in the replication group will turn on recovery mode: " + obstacle);
-        }
-        return warnings;
+        return missing;
     }
 
     /** The wrong settings in a row of {@link #SESSION_SETTINGS_SQL}, each with its fix. */

@@ -38,12 +38,12 @@ class DatabaseChecksTest {
 
     /** The tests' server does not flush its commits. */
     @Test
-    void warns_only_if_mysql_does_not_flush_log_on_commit() {
+    void names_the_setting_only_if_mysql_does_not_flush_log_on_commit() {
         boolean flushes = store.transactions.read(sql ->
                 sql.fetchSingle("SELECT @@innodb_flush_log_at_trx_commit = 1").get(0, Boolean.class));
 
-        assertThat(new DatabaseChecks(store.transactions, store.login()).run())
-                .filteredOn(warning -> warning.contains("innodb_flush_log_at_trx_commit=1"))
+        assertThat(DatabaseChecks.missingDurabilitySettings(store.transactions))
+                .filteredOn("innodb_flush_log_at_trx_commit=1"::equals)
                 .hasSize(flushes ? 0 : 1);
     }
 
