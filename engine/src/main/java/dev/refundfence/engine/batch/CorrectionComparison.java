@@ -309,7 +309,8 @@ final class CorrectionComparison {
      * customer's second ticket.
      */
     private static String contentInPlace(BatchesRecord batch, LineResult line) {
-        return "%s %s %s %s of %s".formatted(
+        return "%s %s %s %s of %s"
+                .formatted(
                         contentWithoutKey(batch, line),
                         line.paymentId(),
                         line.amount(),
