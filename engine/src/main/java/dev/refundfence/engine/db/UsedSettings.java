@@ -7,6 +7,7 @@ import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 import java.util.List;
 import java.util.Set;
 import org.jooq.Records;
+import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /** The names and addresses that the stored refunds depend on, so that an instance can notice at startup that one has changed. */
@@ -41,13 +42,14 @@ public record UsedSettings(Transactions transactions) {
     }
 
     public void saveHost(Account account, String host) {
-        transactions.write(tx -> tx.insertInto(PROVIDER_HOSTS)
-                .set(PROVIDER_HOSTS.PROVIDER, account.provider())
-                .set(PROVIDER_HOSTS.PROVIDER_ACCOUNT, account.account())
-                .set(PROVIDER_HOSTS.HOST, host)
-                .onDuplicateKeyUpdate()
-                .set(PROVIDER_HOSTS.HOST, host)
-                .execute());
+        transactions.write(tx -> Inserts.orUpdate(
+                tx,
+                tx.insertInto(PROVIDER_HOSTS)
+                        .set(PROVIDER_HOSTS.PROVIDER, account.provider())
+                        .set(PROVIDER_HOSTS.PROVIDER_ACCOUNT, account.account())
+                        .set(PROVIDER_HOSTS.HOST, host),
+                PROVIDER_HOSTS.HOST,
+                DSL.val(host)));
     }
 
     /** How many of the account's refunds were sent and have not finished, and so may be sent again. */
