@@ -18,6 +18,7 @@ import org.springframework.boot.context.properties.source.MapConfigurationProper
 /** The fixture's payments belong to the caller {@code shop} and the provider {@code ledger}. Its server does not flush commits. */
 @Tag("service")
 @Tag("slow")
+@Tag("mariadb")
 class RiskCheckTest {
 
     private static final String SHOP = "callers.shop.secrets=s ";

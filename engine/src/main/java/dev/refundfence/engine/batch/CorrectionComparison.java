@@ -38,9 +38,6 @@ final class CorrectionComparison {
     private static final String EXPORT_PREFIX = "export.";
     private static final List<String> ID_COLUMNS = List.of("payment_id", "provider_payment_id");
 
-    private static final List<String> NAMING_COLUMNS =
-            List.of(BatchLine.ORDER_NUMBER_COLUMN, BatchLine.CUSTOMER_COLUMN, EXPORT_PREFIX + "item");
-
     private final Transactions transactions;
     private final BatchesRecord correction;
     private final List<BatchesRecord> olderVersions;
@@ -326,8 +323,7 @@ final class CorrectionComparison {
             cells.put(header.get(i), line.cells().get(i));
         }
         cells.remove("operation_key");
-        String rowNumber = cells.get(EXPORT_PREFIX + "line");
-        if (rowNumber != null) {
+        if (cells.containsKey(EXPORT_PREFIX + "line")) {
             // The order number may come from the same column as the ID.
             cells.values()
                     .removeAll(ID_COLUMNS.stream()
@@ -337,11 +333,6 @@ final class CorrectionComparison {
                     .removeIf(column -> column.startsWith(EXPORT_PREFIX) && !column.equals(EXPORT_PREFIX + "item"));
         }
         cells.values().removeIf(String::isEmpty);
-        // With one amount for all, such rows all look alike. Only the same row of an equally long file is the same
-        // customer.
-        if (rowNumber != null && NAMING_COLUMNS.stream().noneMatch(cells::containsKey)) {
-            cells.put(EXPORT_PREFIX + "line", rowNumber + " of " + batch.getLineCount());
-        }
         return Sha256.hex(BatchRows.toJson(cells));
     }
 }

@@ -13,7 +13,6 @@ import dev.refundfence.engine.batch.Batches.CommandResult;
 import dev.refundfence.engine.batch.Batches.RejectionReason;
 import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.types.BatchState;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -21,8 +20,6 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** A corrected file replaces what its batch has not submitted, and no customer drops out unnoticed. Ann uploads, and Bob approves. */
 @Tag("service")
@@ -302,29 +299,22 @@ class CorrectionsTest {
                 .containsExactly("line_withdrawn", null);
     }
 
-    @ParameterizedTest
-    @CsvSource({"'1 2', 0", "'3', 1", "'1 3 4', 1"})
-    void export_row_without_a_name_is_fixed_only_in_its_own_place(String tickets, int dropped) {
+    @Test
+    void export_row_that_an_older_version_has_paid_is_no_fix_of_a_retried_row() {
         List<String> header = List.of("operation_key", "export.line");
+        var paid = new BatchLine.Parsed(2, List.of("k-1", "2"), ticket(1, 1_500));
         long wrong = upload(
                 header,
                 null,
-                new BatchLine.Parsed(2, List.of("k-1", "2"), ticket(1, 1_500)),
+                paid,
                 new BatchLine.Parsed(3, List.of("typo", "3"), BatchFixture.line("typo", "ordre-2", 1_500L)));
         shop.start(wrong, BOB);
         shop.runAndSend();
-        List<BatchLine> rows = new ArrayList<>();
-        for (String number : tickets.split(" ", -1)) {
-            rows.add(new BatchLine.Parsed(
-                    rows.size() + 2L,
-                    List.of("k-" + number, "" + (rows.size() + 2)),
-                    ticket(Integer.parseInt(number), 1_500)));
-        }
 
-        assertThat(changes(upload(header, wrong, rows.toArray(BatchLine[]::new)))
+        assertThat(changes(upload(header, shop.checkedAgain(wrong, ANN), paid))
                         .dropped()
                         .lines())
-                .isEqualTo(dropped);
+                .isOne();
     }
 
     @Test

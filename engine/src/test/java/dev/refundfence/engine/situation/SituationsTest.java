@@ -49,6 +49,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What staff are told about refunds that they have worked on. {@code RefundPageTest} covers the words of every status. */
 @Tag("service")
 @Tag("slow")
+@Tag("mariadb")
 class SituationsTest {
 
     @AutoClose
