@@ -51,6 +51,8 @@ class RefundCostIT {
     private static final IntakeClient CLIENT = IntakeClient.of(STACK, CALLER);
     private static final long CAPTURED = 1_000_000;
     private static final long AMOUNT = 100;
+    // The test polls the history, and the log records that whenever the pool for reads has opened a new connection.
+    private static final Pattern READ_OF_HISTORY = Pattern.compile("^select \\S*refund_transitions`?[.]`?id`?,");
 
     @AutoClose
     private static final Shop SHOP = Shop.at(STACK, CALLER);
@@ -259,8 +261,9 @@ class RefundCostIT {
         work.run();
 
         Pattern refund = namesOf(name);
-        List<Transaction> counted =
-                log.transactions().stream().filter(it -> it.mentions(refund)).toList();
+        List<Transaction> counted = log.transactions().stream()
+                .filter(it -> it.mentions(refund) && !it.mentions(READ_OF_HISTORY))
+                .toList();
         List<Statement> statements =
                 counted.stream().flatMap(it -> it.statements().stream()).toList();
         var cost = new Cost(
