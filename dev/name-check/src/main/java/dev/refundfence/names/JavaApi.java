@@ -36,7 +36,7 @@ final class JavaApi {
     /** Returns a label for each incompatible change, such as {@code RefundClient.cancel(String)}. */
     static Set<String> broken(Path oldJar, Path newJar) {
         var options = new JarArchiveComparatorOptions();
-        options.setAccessModifier(AccessModifier.PROTECTED);
+
         // The jars do not contain Spring, Temporal and the other dependencies.
         options.getIgnoreMissingClasses().setIgnoreAllMissingClasses(true);
         List<JApiClass> all = new JarArchiveComparator(options)
@@ -60,6 +60,7 @@ final class JavaApi {
         }
         type.getFields().stream().filter(JavaApi::breaks).forEach(field -> changes.add(name + "." + field.getName()));
         Stream.<JApiBehavior>concat(type.getConstructors().stream(), type.getMethods().stream())
+                .filter(JavaApi::wasVisibleOrIsNew)
                 .filter(JavaApi::breaks)
                 .forEach(member ->
                         changes.add((member instanceof JApiConstructor ? name : name + "." + member.getName())
@@ -67,6 +68,13 @@ final class JavaApi {
                                         .map(parameter -> simpleName(parameter.getType()))
                                         .collect(Collectors.joining(", ", "(", ")"))));
         return List.copyOf(changes);
+    }
+
+    private static boolean wasVisibleOrIsNew(JApiBehavior member) {
+        return member.getAccessModifier()
+                .getOldModifier()
+                .map(old -> old == AccessModifier.PUBLIC || old == AccessModifier.PROTECTED)
+                .orElse(true);
     }
 
     private static boolean breaks(JApiCompatibility element) {
