@@ -120,7 +120,7 @@ class Product {
 
     private static final String INBOX_FACTS = """
             SELECT CONCAT_WS(' ', id, attempt, review_reason, waits_for) FROM refund_jobs
-            WHERE state = 'manual_review' OR waits_for REGEXP '^(held|returned|unpaid|top_up|seller)'
+            WHERE state = 'manual_review' OR waits_for REGEXP '^(held|returned|unpaid|reopened|top_up|seller)'
             UNION ALL SELECT CONCAT('case ', id) FROM cases WHERE NOT accepted
             UNION ALL SELECT CONCAT('proposal ', id) FROM review_resolutions WHERE status = 'waiting'""";
 

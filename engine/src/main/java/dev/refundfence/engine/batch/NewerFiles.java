@@ -22,7 +22,7 @@ import org.jooq.impl.DSL;
  * If several files contain the same key, the most recently started file takes precedence. For example, an incorrect file says 45.00 and is
  * paused. The corrected file says 4.50 and is started. The incorrect file then no longer pays that line.
  *
- * @param paymentsByKey for each key of some lines that a newer file lists, the provider's ids of its payments there; "" for an unknown one
+ * @param paymentsByKey for each key of some lines that a newer file lists, the provider's ids of its payments there; "" for an unknown one. For a corrected batch, also the shop's ids
  * @param isCheckedAgain whether a newer file was made by checking the batch again, and so has its lines without a usable key
  * @param isCorrected whether a corrected file has replaced the batch, or awaits its approval
  */
