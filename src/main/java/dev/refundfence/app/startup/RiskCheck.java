@@ -1,4 +1,5 @@
 package dev.refundfence.app.startup;
+import org.springframework.beans.factory.InitializingBean;
 
 import dev.refundfence.app.settings.ProviderProperties;
 import dev.refundfence.app.settings.RefundsProperties;
@@ -8,7 +9,6 @@ import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.db.UsedSettings;
 import dev.refundfence.engine.db.UsedSettings.Account;
 import dev.refundfence.provider.ProviderSettings;
-import jakarta.annotation.PostConstruct;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -25,7 +25,7 @@ import org.springframework.stereotype.Component;
  * {@code refunds.accepted-risks} can list. A code names its caller, provider or host, so that it does not cover the next mistake.
  */
 @Component
-final class RiskCheck {
+final class RiskCheck implements InitializingBean {
 
     private final RefundsProperties settings;
     private final Transactions transactions;
@@ -40,8 +40,8 @@ final class RiskCheck {
         this.providers = new TreeMap<>(settings.enabledProviders());
     }
 
-    @PostConstruct
-    void run() {
+    @Override
+public void afterPropertiesSet() {
         checkCallerNames();
         checkProviderNames();
         checkSharedAccounts();

@@ -97,7 +97,7 @@ class RiskCheckTest {
         RefundsProperties properties =
                 new Binder(new MapConfigurationPropertySource(values)).bindOrCreate("refunds", RefundsProperties.class);
         try {
-            new RiskCheck(properties, store.transactions).run();
+            new RiskCheck(properties, store.transactions).afterPropertiesSet();
             return "";
         } catch (StartupException rejected) {
             return rejected.getMessage();
