@@ -4,6 +4,7 @@ import static dev.refundfence.app.batch.ExportColumns.NONE;
 
 import dev.refundfence.app.text.AmountParser;
 import dev.refundfence.core.Money;
+import dev.refundfence.core.Sha256;
 import dev.refundfence.core.Truncate;
 import dev.refundfence.csv.CsvFile;
 import dev.refundfence.csv.CsvRow;
@@ -47,6 +48,7 @@ final class MappedExport {
     private static final int MAX_OCCASION_LENGTH = 100;
     // Such as -45.00, €-45.00 or -€45.00.
     private static final Pattern NEGATIVE = Pattern.compile("\\p{Sc}?\\h?[-−]\\h?\\p{Sc}?\\h?\\d");
+    private static final Pattern HAS_WORD = Pattern.compile("\\p{L}{3}|[\\p{L}&&[^\\p{ASCII}]]|@");
     private static final Pattern LOOKS_LIKE_AN_ID = Pattern.compile("(?=.*\\d)[\\w-]{10,}");
 
     private final ExportColumns columns;
@@ -280,6 +282,18 @@ final class MappedExport {
         if (paymentRows.hasRefunds()) {
             cellByOwnColumn.put(REFUNDED_COLUMN, row -> showsRefund(row) ? "yes" : "");
         }
+        cellByOwnColumn.put(BatchLine.ROW_HASH_COLUMN, this::hashOfText);
+    }
+
+    /** Leaves out what a clerk may fix, such as IDs and the status, and what a spreadsheet rewrites, such as numbers and dates. */
+    private String hashOfText(CsvRow row) {
+        List<String> texts = IntStream.range(0, row.size())
+                .filter(column -> column != idColumn() && column != statusColumn)
+                .mapToObj(row::cell)
+                .filter(cell -> HAS_WORD.matcher(cell).find() && !cell.matches("[\\w-]+"))
+                .toList();
+        // With a letter first, so that a spreadsheet never takes it for a number.
+        return "h" + Sha256.hex(texts.toString()).substring(0, 8);
     }
 
     /** The column that the keys are derived from. */

@@ -20,6 +20,12 @@ public sealed interface BatchLine {
     /** The optional column with the customer's name or email address. Support can search for it until it is erased. */
     String CUSTOMER_COLUMN = "customer";
 
+    /**
+     * An export's column with a short hash of the row's other text, such as its description and email address. It tells a row whose ID was
+     * corrected from another customer's row, although that text is not kept.
+     */
+    String ROW_HASH_COLUMN = "export.row_hash";
+
     /** The value of a cell in a provider field's column: a boolean for true or false, which a spreadsheet writes in capitals, and otherwise a text. */
     static Object providerFieldValue(String cell) {
         return cell.matches("(?i)true|false") ? Boolean.valueOf(cell) : cell;

@@ -330,7 +330,9 @@ final class CorrectionComparison {
                             .flatMap(column -> Stream.ofNullable(cells.get(column)))
                             .toList());
             cells.keySet()
-                    .removeIf(column -> column.startsWith(EXPORT_PREFIX) && !column.equals(EXPORT_PREFIX + "item"));
+                    .removeIf(column -> column.startsWith(EXPORT_PREFIX)
+                            && !List.of(EXPORT_PREFIX + "item", BatchLine.ROW_HASH_COLUMN)
+                                    .contains(column));
         }
         cells.values().removeIf(String::isEmpty);
         return Sha256.hex(BatchRows.toJson(cells));

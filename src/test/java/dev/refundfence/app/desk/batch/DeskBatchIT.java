@@ -222,8 +222,8 @@ class DeskBatchIT {
     @Test
     void fixing_an_empty_and_a_mistyped_id_empties_the_inbox() {
         List<String> rows = capturedRows("talk-", 3);
-        List<String> faulty =
-                List.of(rows.get(0), exportRow("", "pi_02", "Paid"), exportRow("ch_mistyped03", "pi_03", "Paid"));
+        List<String> faulty = List.of(
+                rows.get(0), rows.get(1).replaceFirst("[^,]*", ""), rows.get(2).replaceFirst("[^,]*", "ch_mistyped03"));
         try (DeskBrowser ann = scene.ann();
                 DeskBrowser bob = scene.bob()) {
             String wrong = preview(uploadExport(ann, faulty), "20.00", "Talk", "2 lines were rejected");
@@ -233,6 +233,12 @@ class DeskBatchIT {
                     "the unpaid lines",
                     wrong,
                     () -> bob.open("/desk").text().contains("(Talk) has lines that were not refunded"));
+
+            // Two other customers are no fix of the two rejected rows.
+            awaitText(
+                    correct(ann.open(wrong), capturedRows("talk-late-", 5).subList(3, 5)),
+                    "Show the unpaid lines that were left out");
+            ann.follow("Cancel the batch").type("Reason", "wrong file").press("Cancel the batch");
 
             awaitText(correct(ann.open(wrong), rows.subList(1, 3)), "2 refunds totaling €40.00");
             assertThat(ann.unfold("Show the changed lines").assertAccessible().text())
