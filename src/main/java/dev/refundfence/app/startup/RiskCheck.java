@@ -1,5 +1,4 @@
 package dev.refundfence.app.startup;
-import org.springframework.beans.factory.InitializingBean;
 
 import dev.refundfence.app.settings.ProviderProperties;
 import dev.refundfence.app.settings.RefundsProperties;
@@ -18,6 +17,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.springframework.beans.factory.InitializingBean;
 import org.springframework.stereotype.Component;
 
 /**
@@ -41,7 +41,7 @@ final class RiskCheck implements InitializingBean {
     }
 
     @Override
-public void afterPropertiesSet() {
+    public void afterPropertiesSet() {
         checkCallerNames();
         checkProviderNames();
         checkSharedAccounts();

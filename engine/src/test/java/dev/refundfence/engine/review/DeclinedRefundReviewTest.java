@@ -10,6 +10,7 @@ import dev.refundfence.engine.refund.rules.Decision;
 import dev.refundfence.engine.review.rules.ReviewState;
 import dev.refundfence.provider.ProviderOutcome.Declined;
 import dev.refundfence.provider.ReviewReason;
+import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,9 +33,9 @@ class DeclinedRefundReviewTest {
 
         ReviewState standing = store.reviewState(rejected.jobId());
 
-        assertThat(standing.offered().stream().anyMatch(choice -> choice.resolution() == PAID_ANOTHER_WAY))
+        assertThat(offered(standing).stream().anyMatch(choice -> choice.resolution() == PAID_ANOTHER_WAY))
                 .isEqualTo(!isDoubtful);
-        assertThat(standing.offered()).contains(new ReviewState.Choice(CONFIRM_NOTHING_MOVED, true, null));
+        assertThat(offered(standing)).contains(new ReviewState.Choice(CONFIRM_NOTHING_MOVED, true, null));
     }
 
     @ParameterizedTest
@@ -45,8 +46,14 @@ class DeclinedRefundReviewTest {
         store.write(sender, new Decision.ManualReview(reason, Decision.Explanation.because("rejected")));
         store.rows.backdateSends(sender.jobId(), "2 HOUR");
 
-        assertThat(store.reviewState(sender.jobId()).offered())
+        assertThat(offered(store.reviewState(sender.jobId())))
                 .noneMatch(choice -> choice.resolution() == PAID_ANOTHER_WAY)
                 .contains(new ReviewState.Choice(CONFIRM_NOTHING_MOVED, true, null));
+    }
+
+    private static List<ReviewState.Choice> offered(ReviewState review) {
+        return review.choices().stream()
+                .filter(choice -> choice.obstacle() == null)
+                .toList();
     }
 }

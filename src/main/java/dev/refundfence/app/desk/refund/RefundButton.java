@@ -34,7 +34,16 @@ public record RefundButton(String label, String link, boolean isPrimary) {
         return switch (action) {
             case DECIDE, APPROVE_DECISION, REJECT_DECISION, CANCEL -> null;
             case APPROVE_REFUND ->
-                new RefundButton(message("refund.check_and_approve"), "/desk/approval" + view.queryString(), isNext);
+                new RefundButton(
+                        message(
+                                user.canAct("approver")
+                                                && !user.name()
+                                                        .equalsIgnoreCase(
+                                                                view.details().requestedBy())
+                                        ? "refund.check_and_approve"
+                                        : "refund.view_request"),
+                        "/desk/approval" + view.queryString(),
+                        isNext);
             case NEW_REFUND ->
                 user.hasRole("reviewer")
                         ? new RefundButton(

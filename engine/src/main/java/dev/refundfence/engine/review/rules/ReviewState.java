@@ -84,8 +84,4 @@ public record ReviewState(
     public boolean hasExternalMoney() {
         return !external.outflows().isEmpty() || !external.openRefunds().isEmpty();
     }
-
-    public List<Choice> offered() {
-        return choices.stream().filter(choice -> choice.obstacle() == null).toList();
-    }
 }
