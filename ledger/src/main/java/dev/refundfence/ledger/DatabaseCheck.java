@@ -40,6 +40,21 @@ final class DatabaseCheck {
         }
     }
 
+    /** Checks that a crash of the server's host cannot lose a commit. MariaDB's value 3 flushes even more often than 1. */
+    void checkDurability() {
+        try (Connection connection = database.getConnection()) {
+            requireSetting(
+                    connection,
+                    "SELECT @@innodb_flush_log_at_trx_commit IN (1, 3) AND (NOT @@log_bin OR @@sync_binlog = 1)",
+                    "1",
+                    "can lose committed entries in a crash. Set innodb_flush_log_at_trx_commit=1 and sync_binlog=1 on the server."
+                            + " If this is intended, set LEDGER_ACCEPTED_RISKS=lost-commits");
+            connection.rollback();
+        } catch (SQLException failure) {
+            throw startFailure("is unreachable: " + rootCauseSummary(failure), failure);
+        }
+    }
+
     /** Checks that the ledger's tables exist. The {@code verify} command needs this, because it runs no migrations. */
     void checkTables() {
         try (Connection connection = database.getConnection();

@@ -132,9 +132,12 @@ class LedgerConfiguration implements WebMvcConfigurer {
 
     /** Checks the database server's settings, migrates, then checks that UPDATE reports matched rows (this check needs the tables). */
     @Bean
-    FlywayMigrationStrategy checkThenMigrate(DatabaseCheck check) {
+    FlywayMigrationStrategy checkThenMigrate(DatabaseCheck check, LedgerProperties settings) {
         return flyway -> DatabaseWait.retry(() -> {
             check.checkServer();
+            if (!settings.acceptedRisks().contains("lost-commits")) {
+                check.checkDurability();
+            }
             try {
                 MigrateResult result = flyway.migrate();
                 check.checkCountsMatchedRows();

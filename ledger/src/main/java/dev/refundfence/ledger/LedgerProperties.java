@@ -27,11 +27,13 @@ import org.springframework.core.env.ConfigurableEnvironment;
  *
  * @param callers the settings of each calling application, by its name
  * @param signatureWindow how far a request signature's timestamp may be before or after the ledger's clock
+ * @param acceptedRisks Set this to {@code lost-commits} to start on a database that does not flush each commit to its disk.
  */
 @ConfigurationProperties("ledger")
 record LedgerProperties(
         @DefaultValue Map<String, CallerSettings> callers,
-        @DefaultValue("300s") Duration signatureWindow) {
+        @DefaultValue("300s") Duration signatureWindow,
+        @DefaultValue List<String> acceptedRisks) {
 
     /**
      * The settings of one application that calls the ledger.

@@ -15,7 +15,7 @@ class LedgerPropertiesTest {
     void settings_are_printed_without_their_secrets() {
         CallerSettings caller =
                 new CallerSettings(List.of("hidden-1", "hidden-2"), new Hook("http://hidden@h/hook", "whsec_hidden"));
-        LedgerProperties settings = new LedgerProperties(Map.of("shop", caller), Duration.ofMinutes(5));
+        LedgerProperties settings = new LedgerProperties(Map.of("shop", caller), Duration.ofMinutes(5), List.of());
         assertThat(settings.toString()).contains("shop", "2 secrets").doesNotContain("hidden");
     }
 }

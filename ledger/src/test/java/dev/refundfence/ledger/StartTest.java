@@ -120,6 +120,13 @@ class StartTest {
     }
 
     @Test
+    void startup_fails_on_a_database_that_does_not_flush_its_commits() {
+        assertThatThrownBy(() -> TestLedger.start(DatabaseServer.shared().freshSchema(), "--ledger.accepted-risks="))
+                .isInstanceOf(LedgerStartException.class)
+                .hasMessageContainingAll("Set innodb_flush_log_at_trx_commit=1", "LEDGER_ACCEPTED_RISKS=lost-commits");
+    }
+
+    @Test
     void startup_fails_if_mysql_driver_has_use_affected_rows_enabled() {
         SchemaAccess schema = DatabaseServer.shared().freshSchema();
         assertThatThrownBy(() -> TestLedger.start(

@@ -74,6 +74,7 @@ public final class TestLedger implements Addressed, AutoCloseable {
                 "--LEDGER_DB_URL=" + schema.url(),
                 "--LEDGER_DB_USER=" + schema.migrationUser(),
                 "--LEDGER_DB_PASSWORD=" + schema.migrationPassword(),
+                "--ledger.accepted-risks=lost-commits",
                 "--server.port=0",
                 "--management.server.port=-1",
                 "--logging.level.root=warn");

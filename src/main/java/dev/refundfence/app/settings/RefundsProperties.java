@@ -48,7 +48,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param allowPlainHttpBearerKeys Whether to accept bearer keys from other machines without TLS. Enable it only if nobody else can read the
  *     traffic.
  * @param providers the providers by name
- * @param testAccountsOnly Whether to refuse to start with a live account. The Docker Compose stack sets this.
+ * @param testAccountsOnly Whether to refuse to start with a live account. {@code ./refunds up} and Docker Compose set this.
  * @param acceptedRisks The codes of the risks that you take on purpose. A failed start prints each risk with its code (see docs/how-to/operate.md).
  * @param desk the pages under {@code /desk}
  * @param operators the accounts that have a password
@@ -406,6 +406,14 @@ public record RefundsProperties(
         Map<String, ProviderProperties> enabled = new LinkedHashMap<>(providers);
         enabled.values().removeIf(provider -> !provider.enabled());
         return enabled;
+    }
+
+    /** Returns the problem, with the way to accept its risk; empty if {@link #acceptedRisks} has the code. */
+    public Optional<String> errorUnlessAccepted(String riskCode, String problem) {
+        return acceptedRisks.contains(riskCode)
+                ? Optional.empty()
+                : Optional.of(problem + " If this is intended, add " + riskCode
+                        + " to refunds.accepted-risks (REFUNDS_ACCEPTED_RISKS).");
     }
 
     /** Returns every validation error, each with its key and the fix; empty if the settings are valid. */

@@ -1,5 +1,6 @@
 package dev.refundfence.app.startup;
 
+import dev.refundfence.app.settings.InstalledProviders;
 import dev.refundfence.app.settings.ProviderProperties;
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.app.settings.StartupException;
@@ -55,10 +56,7 @@ final class RiskCheck implements InitializingBean {
     }
 
     private void reject(String code, String problem) {
-        if (!settings.acceptedRisks().contains(code)) {
-            errors.add(problem + " If this is intended, add " + code
-                    + " to refunds.accepted-risks (REFUNDS_ACCEPTED_RISKS).");
-        }
+        settings.errorUnlessAccepted(code, problem).ifPresent(errors::add);
     }
 
     /** A caller that has only been removed can do no harm, because nobody repeats its requests under another name. */
@@ -81,7 +79,8 @@ final class RiskCheck implements InitializingBean {
         List<Account> stored = used.accounts();
         for (Account old : stored) {
             providers.forEach((name, provider) -> {
-                if (!settings.providers().containsKey(old.provider())
+                if (!isConfigured(old)
+                        && mayHaveHadType(old.provider(), provider.type())
                         && provider.account().equals(old.account())
                         && !stored.contains(new Account(name, old.account()))) {
                     reject(
@@ -92,6 +91,18 @@ final class RiskCheck implements InitializingBean {
                 }
             });
         }
+    }
+
+    private boolean isConfigured(Account account) {
+        ProviderProperties provider = providers.get(account.provider());
+        return provider != null && provider.account().equals(account.account());
+    }
+
+    /** Accounts at two providers can have the same label, such as {@code shop/live}. A payment stores no type, but its name may be one. */
+    private boolean mayHaveHadType(String name, String type) {
+        ProviderProperties configured = settings.providers().get(name);
+        String known = configured == null ? name : configured.type();
+        return known.equals(type) || !InstalledProviders.types().containsKey(known);
     }
 
     private void checkSharedAccounts() {
@@ -110,15 +121,18 @@ final class RiskCheck implements InitializingBean {
 
     private static boolean isSameAccount(ProviderSettings one, ProviderSettings other) {
         boolean isSameServer = one.baseUrl().equals(other.baseUrl());
-        if (one.account().equals(other.account())) {
-            // Two ledgers, or two fake providers, have nothing in common but that text.
-            return isSameServer
-                    || !(one.account().equals(ProviderSettings.NO_ACCOUNT) || (one.isLocal() && other.isLocal()));
+        if (!isSameServer && one.isLocal() && other.isLocal()) {
+            // Two fake providers.
+            return false;
+        }
+        if (one.account().equalsIgnoreCase(other.account())) {
+            // Two ledgers, or two callers of one ledger, have nothing in common but the default label.
+            return !one.account().equals(ProviderSettings.NO_ACCOUNT)
+                    || (isSameServer && ledgerCaller(one).equals(ledgerCaller(other)));
         }
         // Where credentials alone let us read a payment, the account is only a label. One Adyen key can serve several
         // accounts.
-        return isSameServer
-                && one.contract().canReadRefundsOfPayment()
+        return one.contract().canReadRefundsOfPayment()
                 && Stream.of("api-key", "client-id")
                         .anyMatch(key -> !one.get(key).isEmpty() && one.get(key).equals(other.get(key)));
     }
@@ -146,40 +160,51 @@ final class RiskCheck implements InitializingBean {
     }
 
     /**
-     * Returns the hosts to save. A provider without lookups is protected only by its idempotency keys, and Adyen's regions do not share
-     * those.
+     * Checks that each account's idempotency keys still go where they are known, and returns the destinations to save. A provider without
+     * lookups is protected only by those keys, and Adyen's regions do not share them. The ledger keeps them for each of its callers.
      */
     private Map<Account, String> checkHosts() {
         Map<Account, String> newHosts = new HashMap<>();
         providers.forEach((name, provider) -> {
-            if (!provider.settings().contract().lookup().ways().isEmpty()) {
-                return;
-            }
             var account = new Account(name, provider.account());
-            String host = provider.settings().baseUrl().getHost().toLowerCase(Locale.ROOT);
-            String saved = used.host(account);
-            if (!host.equals(saved)) {
-                newHosts.put(account, host);
-                if (saved != null && used.accounts().contains(account)) {
-                    rejectNewHost(account, saved, host);
-                }
+            ProviderSettings its = provider.settings();
+            if (provider.type().equals("ledger")) {
+                checkHost(account, "caller", "new-ledger-caller:", ledgerCaller(its), newHosts);
+            } else if (its.contract().lookup().ways().isEmpty()) {
+                checkHost(
+                        account,
+                        "base-url",
+                        "new-host:",
+                        its.baseUrl().getAuthority().toLowerCase(Locale.ROOT),
+                        newHosts);
             }
         });
         return newHosts;
     }
 
-    private void rejectNewHost(Account account, String saved, String host) {
+    private static String ledgerCaller(ProviderSettings ledger) {
+        return ledger.get("caller").isEmpty() ? "refunds" : ledger.get("caller");
+    }
+
+    private void checkHost(Account account, String key, String code, String host, Map<Account, String> newHosts) {
+        String saved = used.host(account);
+        if (host.equals(saved)) {
+            return;
+        }
+        newHosts.put(account, host);
+        if (saved == null || !used.accounts().contains(account)) {
+            return;
+        }
         String problem =
-                ("refunds.providers.%s.base-url has changed from %s to %s. Restore it: another region does not know our idempotency keys,"
-                                + " so a refund that is sent again can be paid twice.")
-                        .formatted(account.provider(), saved, host);
+                ("refunds.providers.%s.%s has changed from %s to %s. Restore it: our idempotency keys are not known there,"
+                                + " so a refund that is sent again can be paid twice. To change it on purpose, keep the provider"
+                                + " paused until every instance has the new value")
+                        .formatted(account.provider(), key, saved, host);
         int open = used.countSentAndOpen(account);
         if (open == 0) {
-            reject("new-host:" + host, problem);
+            reject(code + host, problem + ".");
         } else {
-            errors.add(problem
-                    + " To change it on purpose, first pause the provider, and finish the refunds that were sent ("
-                    + open + " now).");
+            errors.add(problem + ", and first finish the refunds that were sent (" + open + " now).");
         }
     }
 }

@@ -2,6 +2,7 @@ package dev.refundfence.app.temporal;
 
 import dev.refundfence.app.dispatch.Dispatcher;
 import dev.refundfence.app.recovery.RecoveryMonitor;
+import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.app.settings.StartupException;
 import dev.refundfence.engine.db.DatabaseId;
 import dev.refundfence.engine.db.Transactions;
@@ -16,6 +17,7 @@ import dev.refundfence.workflow.contract.RefundActivities;
 import dev.refundfence.workflow.contract.TaskQueues;
 import io.temporal.client.WorkflowClient;
 import io.temporal.common.converter.DataConverter;
+import io.temporal.serviceclient.WorkflowServiceStubs;
 import io.temporal.spring.boot.TemporalOptionsCustomizer;
 import io.temporal.spring.boot.WorkerOptionsCustomizer;
 import io.temporal.worker.Worker;
@@ -58,6 +60,8 @@ class TemporalConfiguration {
     @Bean
     InitializingBean startupChecks(
             WorkflowClient client,
+            WorkflowServiceStubs stubs,
+            RefundsProperties settings,
             TemporalCheck check,
             NamespaceGuard guard,
             DataLossDetector detector,
@@ -65,6 +69,7 @@ class TemporalConfiguration {
         return () -> {
             // Check Temporal first, because this check has the better message for an unreachable server.
             check.prepareNamespaceOrRejectStart();
+            ServerVersionCheck.run(stubs, settings);
             new StartupChecks(guard, new CompletedRefunds(client), detector, monitor).run();
         };
     }

@@ -69,9 +69,14 @@ class ComposeIT {
                 "ledger",
                 "ledger/target/ledger-exec.jar",
                 Map.of(
-                        "LEDGER_DB_URL", books.url(),
-                        "LEDGER_DB_USER", books.migrationUser(),
-                        "LEDGER_DB_PASSWORD", books.migrationPassword()));
+                        "LEDGER_ACCEPTED_RISKS",
+                        "lost-commits",
+                        "LEDGER_DB_URL",
+                        books.url(),
+                        "LEDGER_DB_USER",
+                        books.migrationUser(),
+                        "LEDGER_DB_PASSWORD",
+                        books.migrationPassword()));
         STOP_ACTIONS.push(TemporalServer.inJvm(PORTS.get(StackPort.TEMPORAL))::close);
         SchemaAccess refunds = DatabaseServer.shared().freshSchema();
         refunds.migrate(DatabaseStartup::migrate);

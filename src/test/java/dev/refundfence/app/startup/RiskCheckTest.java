@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.app.settings.StartupException;
 import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.provider.ProviderOutcome;
 import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
@@ -35,6 +36,8 @@ class RiskCheckTest {
     @CsvSource({
         LEDGER + "callers.store.secrets=s, retired-caller:shop",
         SHOP + "providers.wallets.type=ledger, retired-provider:ledger",
+        USUAL + "providers.ledger.enabled=false providers.wallets.type=ledger, retired-provider:ledger",
+        USUAL + "providers.ledger.account=new providers.wallets.type=ledger, retired-provider:ledger",
         USUAL + "providers.wallets.type=ledger, shared-account:ledger:wallets",
         STRIPE + "providers.uk.type=stripe providers.uk.account=acct_1/test, shared-account:stripe:uk",
         STRIPE
@@ -56,6 +59,8 @@ class RiskCheckTest {
         LEDGER,
         USUAL + "providers.wallets.type=ledger providers.wallets.base-url=http://wallets:8090",
         STRIPE + "providers.uk.type=stripe providers.uk.account=acct_2/test providers.uk.api-key=sk_test_2",
+        USUAL + "providers.wallets.type=ledger providers.wallets.caller=other",
+        SHOP + "providers.mollie.api-key=k",
         STRIPE + "providers.mollie.account=acct_1/test test-accounts-only=true",
         USUAL + "providers.stripe.account=acct_1/live",
         USUAL
@@ -85,8 +90,21 @@ class RiskCheckTest {
         assertThat(problems(ADYEN + "us.example", "lost-commits")).isEmpty();
 
         store.rejected();
-        assertThat(problems(ADYEN + "eu.example", "lost-commits,new-host:eu.example"))
+        store.storeResultWithoutResponse(store.newStartedSend(), new ProviderOutcome.NotSent("unknown host"));
+        store.newStartedSend();
+        assertThat(problems(ADYEN + "us.example:8443", "lost-commits,new-host:us.example:8443"))
                 .contains("finish the refunds that were sent (1 now)");
+    }
+
+    @Test
+    void ledger_can_move_but_not_change_its_caller() {
+        assertThat(problems(USUAL, "lost-commits")).isEmpty();
+        store.payment();
+
+        assertThat(problems(USUAL + "providers.ledger.base-url=http://moved", "lost-commits"))
+                .isEmpty();
+        assertThat(problems(USUAL + "providers.ledger.caller=other", "lost-commits"))
+                .contains("caller has changed from refunds to other", "add new-ledger-caller:other");
     }
 
     private String problems(String settings, String acceptedRisks) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import com.google.protobuf.util.Durations;
+import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.services.TemporalServer;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
@@ -41,6 +42,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 
 @Tag("slow")
 class TemporalCheckTest {
@@ -55,6 +58,23 @@ class TemporalCheckTest {
                     .doesNotThrowAnyException();
             stubs.shutdownNow();
         }
+    }
+
+    @Test
+    void old_server_is_rejected_until_its_risk_is_accepted() {
+        assertThatThrownBy(() -> ServerVersionCheck.check("1.26.2", accepting("lost-commits")))
+                .hasMessageContainingAll("Upgrade it to 1.27", "add old-temporal");
+        assertThatCode(() -> {
+                    ServerVersionCheck.check("1.26.2", accepting("old-temporal"));
+                    ServerVersionCheck.check("1.27.0", accepting(""));
+                    ServerVersionCheck.check("", accepting(""));
+                })
+                .doesNotThrowAnyException();
+    }
+
+    private static RefundsProperties accepting(String risk) {
+        return new Binder(new MapConfigurationPropertySource(Map.of("refunds.accepted-risks", risk)))
+                .bindOrCreate("refunds", RefundsProperties.class);
     }
 
     @Test

@@ -55,7 +55,7 @@ public record StackPlan(
                         folder,
                         StackPort.choose(System.getenv(), folder),
                         TemporalOptions.Storage.FILE_WITH_UI,
-                        Map.of())
+                        Map.of("REFUNDS_TEST_ACCOUNTS_ONLY", "true"))
                 .with(ProductionVariables.testSettingsIn(System.getenv()));
     }
 

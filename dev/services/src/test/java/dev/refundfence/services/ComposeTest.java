@@ -91,10 +91,7 @@ class ComposeTest {
         application.addAll(StackPlan.persistent(Path.of("f")).settings().keySet());
         application.addAll(
                 List.of("REFUNDS_CALLERS_SHOP_BEARERKEYHASHES_0", "REFUNDS_DESK_URL", "REFUNDS_DESK_TEMPORAL_UI"));
-        application.addAll(List.of(
-                "REFUNDS_REVIEW_ALLOW_PLAIN_HTTP",
-                "REFUNDS_ALLOW_PLAIN_HTTP_BEARER_KEYS",
-                "REFUNDS_TEST_ACCOUNTS_ONLY"));
+        application.addAll(List.of("REFUNDS_REVIEW_ALLOW_PLAIN_HTTP", "REFUNDS_ALLOW_PLAIN_HTTP_BEARER_KEYS"));
         assertThat(variables("application")).isEqualTo(application);
         assertThat(variables("ledger")).isEqualTo(settings.ledgerVariables().keySet());
     }

@@ -2,8 +2,11 @@ package dev.refundfence.engine.db;
 
 import static dev.refundfence.engine.schema.Tables.PAYMENTS;
 import static dev.refundfence.engine.schema.Tables.PROVIDER_HOSTS;
+import static dev.refundfence.engine.schema.Tables.REFUND_ATTEMPTS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
+import dev.refundfence.core.NextAction;
+import dev.refundfence.engine.types.OutcomeKind;
 import java.util.List;
 import java.util.Set;
 import org.jooq.Records;
@@ -29,7 +32,7 @@ public record UsedSettings(Transactions transactions) {
                 .fetch(Records.mapping(Account::new)));
     }
 
-    /** Null if none is saved. */
+    /** Where the account's idempotency keys are known: a host, or for the ledger a caller's name. Null if none is saved. */
     public @Nullable String host(Account account) {
         return transactions
                 .read(tx -> tx.select(PROVIDER_HOSTS.HOST)
@@ -52,13 +55,23 @@ public record UsedSettings(Transactions transactions) {
                 DSL.val(host)));
     }
 
-    /** How many of the account's refunds were sent and have not finished, and so may be sent again. */
+    /** How many of the account's unfinished refunds the provider may have executed. A send to a mistyped host does not count. */
     public int countSentAndOpen(Account account) {
         return transactions.read(tx -> tx.fetchCount(
                 REFUND_JOBS,
                 REFUND_JOBS.PROVIDER.eq(account.provider()),
                 REFUND_JOBS.PROVIDER_ACCOUNT.eq(account.account()),
                 REFUND_JOBS.CLOSED_AT.isNull(),
-                REFUND_JOBS.FIRST_SENT_AT.isNotNull()));
+                DSL.exists(DSL.selectOne()
+                        .from(REFUND_ATTEMPTS)
+                        .where(
+                                REFUND_ATTEMPTS.JOB_ID.eq(REFUND_JOBS.ID),
+                                REFUND_ATTEMPTS.KIND.eq(NextAction.SEND),
+                                REFUND_ATTEMPTS.CALLED_AT.isNotNull(),
+                                REFUND_ATTEMPTS
+                                        .OUTCOME
+                                        .isNull()
+                                        .or(REFUND_ATTEMPTS.OUTCOME.notIn(
+                                                OutcomeKind.NOT_SENT, OutcomeKind.DECLINED))))));
     }
 }
