@@ -11,6 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.util.Assert;
 
 /**
  * The background threads that send the outbox's rows to Refund Fence, poll for outcomes and call the listeners. Every instance of the
@@ -41,6 +43,9 @@ public final class OutboxRelay implements SmartLifecycle {
      * {@code @AutoConfigureFakeRefundClient} or set {@code refund-fence.outbox.threads=0}.
      */
     public void drain() {
+        Assert.state(
+                !TransactionSynchronizationManager.isActualTransactionActive(),
+                "drain() sends only committed requests, so it cannot run in a transaction. Remove @Transactional from the test");
         outbox.makeAllDue();
         boolean more = true;
         while (more) {

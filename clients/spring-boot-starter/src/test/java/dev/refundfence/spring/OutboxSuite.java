@@ -176,6 +176,7 @@ abstract class OutboxSuite {
         commit(() -> refunds.request("kept", "pay", euros(30)));
         transaction.executeWithoutResult(status -> {
             refunds.request("undone", "pay", euros(20));
+            assertThatThrownBy(relay::drain).hasMessageContaining("Remove @Transactional");
             status.setRollbackOnly();
         });
 
