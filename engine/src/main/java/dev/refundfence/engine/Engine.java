@@ -189,7 +189,7 @@ public final class Engine {
         dataLossDetector = new DataLossDetector(transactions);
         recovery = new Recovery(transactions, dataLossDetector, providers.names());
 
-        disputeInbox = new DisputeInbox(transactions);
+        disputeInbox = new DisputeInbox(transactions, providers);
         callResults = new CallResults(transactions, providers);
         evidenceInbox = new EvidenceInbox(transactions, disputeInbox);
         webhookInbox = new WebhookInbox(transactions, evidenceInbox);

@@ -64,6 +64,8 @@ enum IntakeProblem implements ProblemCode {
     DAILY_LIMIT_EXCEEDED(422, "Daily limit exceeded"),
     /** The request conflicts with a payment that is already registered. See {@code detail}. Register each payment under one ID only. */
     PAYMENT_CONFLICT(409, "Payment conflict"),
+    /** The provider reports this payment's disputes under other IDs. Use the provider's ID, or set {@code separate_dispute} for a different dispute. */
+    DISPUTE_CONFLICT(409, "Dispute conflict"),
     /** The refund was already sent to the provider and cannot be cancelled. Wait for the result. */
     ALREADY_SENT(409, "Refund already sent"),
     /** The refund is in a final state and cannot be cancelled. Check its {@code state}. */

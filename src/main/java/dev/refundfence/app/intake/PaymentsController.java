@@ -5,6 +5,7 @@ import dev.refundfence.core.EarlierRefund;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.PaymentIds;
+import dev.refundfence.engine.books.CallerChargebacks;
 import dev.refundfence.engine.books.Payments;
 import dev.refundfence.engine.books.Payments.StoredPayment;
 import dev.refundfence.engine.books.rules.Outflow;
@@ -32,6 +33,7 @@ import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.ResponseEntity;
 import org.springframework.security.access.prepost.PreAuthorize;
@@ -115,7 +117,7 @@ class PaymentsController {
      *
      * @param amountMinor The refunded amount, in the payment's currency.
      * @param refundedAt When the refund was made: a date such as 2026-06-14, or a timestamp with an offset such as 2026-06-14T09:30:00Z.
-     * @param providerRefundId The provider's ID for the refund.
+     * @param providerRefundId The provider's ID for the refund. Required if we cannot look the refund up, as at Adyen. To import such a refund without its ID, use {@code unknown}.
      * @param operationKey The idempotency key that you used with the other system. A later request with this key returns this refund and
      *     pays nothing.
      * @param paidAnotherWay True if the customer was refunded without the provider, for example by bank transfer or voucher.
@@ -151,13 +153,15 @@ class PaymentsController {
      *
      * @param disputed Whether to treat the payment as disputed from now on. Setting false does not close a dispute that the provider
      *     reports as open.
-     * @param lostDisputeId The ID of a dispute that you lost. The lost amount is no longer refundable.
+     * @param lostDisputeId The ID of a dispute that you lost. The lost amount is no longer refundable. Use the provider's ID, so that the dispute counts once if the provider reports it too.
      * @param lostMinor The amount lost in the dispute. Defaults to the whole payment.
+     * @param separateDispute True if the provider will not report this dispute. Needed only after the error {@code dispute_conflict}.
      */
     record DisputeBody(
             boolean disputed,
             @Nullable String lostDisputeId,
-            @OmittedButNeverNull @Nullable Long lostMinor) {}
+            @OmittedButNeverNull @Nullable Long lostMinor,
+            @Nullable Boolean separateDispute) {}
 
     /**
      * Registers a captured payment under your own ID. The ID has 1 to 128 characters from {@code A-Z a-z 0-9 . _ : @ # -}; encode {@code #}
@@ -225,10 +229,22 @@ class PaymentsController {
         }
         return PaymentResponse.of(
                 paymentId,
-                (id == null
-                                ? disputes.setDisputed(caller, requireValidId(paymentId), body.disputed())
-                                : disputes.reportLoss(caller, requireValidId(paymentId), id, minor, body.disputed()))
-                        .orElseThrow(() -> notFound(paymentId)));
+                storeDispute(caller, requireValidId(paymentId), body).orElseThrow(() -> notFound(paymentId)));
+    }
+
+    private Optional<StoredPayment> storeDispute(Caller caller, String paymentId, DisputeBody body) {
+        String id = body.lostDisputeId();
+        if (id == null) {
+            return disputes.setDisputed(caller, paymentId, body.disputed());
+        }
+        if (Boolean.TRUE.equals(body.separateDispute())) {
+            return disputes.reportSeparateLoss(caller, paymentId, id, body.lostMinor(), body.disputed());
+        }
+        try {
+            return disputes.reportLoss(caller, paymentId, id, body.lostMinor(), body.disputed());
+        } catch (CallerChargebacks.ConflictException conflict) {
+            throw new ProblemException(IntakeProblem.DISPUTE_CONFLICT, String.valueOf(conflict.getMessage()));
+        }
     }
 
     /** Retrieves a payment with its balance and its most recent refunds. */

@@ -74,7 +74,20 @@ class DisputesIT {
         assertThat(caller.post(path, null, lost).text("refundable_minor")).isEqualTo("9900");
         tell("closed", "told", "lost", 3_000);
 
-        assertThat(caller.get("/v1/payments/told").text("refundable_minor")).isEqualTo("6900");
+        assertThat(caller.get("/v1/payments/told").text("refundable_minor")).isEqualTo("7000");
+    }
+
+    @Test
+    void shop_can_report_a_stripe_dispute_under_its_own_id_only_on_purpose() {
+        takes("own");
+        String path = "/v1/payments/own/dispute";
+        String lost = "{\"disputed\":false,\"lost_dispute_id\":\"cb-17\",\"lost_minor\":100%s}";
+
+        assertThat(caller.post(path, null, lost.formatted("")).brief()).isEqualTo("409 dispute_conflict");
+
+        assertThat(caller.post(path, null, lost.formatted(",\"separate_dispute\":true"))
+                        .text("refundable_minor"))
+                .isEqualTo("9900");
     }
 
     private Http.Response refund(String key, String payment) {

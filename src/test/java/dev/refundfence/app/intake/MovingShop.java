@@ -245,6 +245,8 @@ final class MovingShop implements AutoCloseable {
         }
         if (past != Past.LONG_AGO && past != Past.LAST_MONTH) {
             declared.put("provider_refund_id", id);
+        } else if (provider.equals("adyen")) {
+            declared.put("provider_refund_id", "unknown");
         }
     }
 

@@ -267,8 +267,7 @@ class RefundHistoryIT {
     void rejects_imported_refunds_totaling_more_than_captured_amount() {
         Order order = Order.captured("adyen", 10_000);
 
-        Response response =
-                order.register(10_000, earlier(6_000, "A" + order.id, order.key("a")), "{\"amount_minor\":4001}");
+        Response response = order.register(10_000, earlier(6_000, "A" + order.id, order.key("a")), withoutId(4_001));
 
         assertRejectedWhole(order, response, "raise captured_minor");
     }
@@ -306,9 +305,9 @@ class RefundHistoryIT {
     @Test
     void registering_a_payment_again_does_not_erase_its_imported_refunds() {
         Order order = Order.captured("adyen", 10_000);
-        order.register(10_000, "{\"amount_minor\":3000}", "{\"amount_minor\":2000}");
+        order.register(10_000, withoutId(3_000), withoutId(2_000));
 
-        assertThat(order.register(10_000, "{\"amount_minor\":2000}").text("refundable_minor"))
+        assertThat(order.register(10_000, withoutId(2_000)).text("refundable_minor"))
                 .isEqualTo("5000");
         assertThat(order.register(10_000).text("refundable_minor")).isEqualTo("5000");
     }
@@ -318,6 +317,10 @@ class RefundHistoryIT {
         assertThat(response.text("detail")).contains(detail);
         assertThat(order.payment().status()).isEqualTo(404);
         assertThat(SHOP.storedRefunds(order.id)).isZero();
+    }
+
+    private static String withoutId(long minor) {
+        return "{\"amount_minor\":%d,\"provider_refund_id\":\"unknown\"}".formatted(minor);
     }
 
     private static String earlier(long minor, String refundId, String key) {

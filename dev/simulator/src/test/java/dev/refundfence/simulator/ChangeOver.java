@@ -179,7 +179,7 @@ final class ChangeOver {
         return new EarlierRefund(
                 payout.cents,
                 onlyAmount || how.equals("no_date") ? null : payout.madeAt,
-                onlyAmount || how.equals("no_id") ? null : payout.id,
+                onlyAmount || how.equals("no_id") ? EarlierRefund.ID_UNKNOWN : payout.id,
                 onlyAmount || how.equals("no_key") ? null : payout.oldKey);
     }
 
@@ -203,7 +203,7 @@ final class ChangeOver {
     }
 
     private void declared(Payout payout, EarlierRefund entry, boolean wasReported) {
-        if (entry.providerRefundId() != null || entry.wasPaidAnotherWay()) {
+        if (entry.knownRefundId() != null || entry.wasPaidAnotherWay()) {
             payout.statusIsTold |= payout.status == Status.PAID && payout.declaredAt == 0;
         } else if (!canBeMatched(payout, entry, wasReported)) {
             truth.hasFault = true;
@@ -228,7 +228,7 @@ final class ChangeOver {
 
     /** Whether the entry fits our own refund under its key, so that the product cannot tell that the old system paid too. */
     private static boolean describes(EarlierRefund entry, Payout ours) {
-        return entry.providerRefundId() == null
+        return entry.knownRefundId() == null
                 && !entry.wasPaidAnotherWay()
                 && !entry.refundedAt().isBefore(ours.request.askedAt.minus(Duration.ofDays(3)))
                 && !entry.refundedAt().isAfter(ours.madeAt.plus(Duration.ofDays(3)));

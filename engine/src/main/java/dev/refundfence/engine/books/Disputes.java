@@ -130,42 +130,6 @@ public final class Disputes {
         return changed;
     }
 
-    /**
-     * Deducts a lost dispute that the caller reports from the balance. Returns whether the dispute is new or its amount has increased.
-     *
-     * <p>If operators dismissed the loss and the caller reports it again, it is deducted again as unconfirmed, because the same dispute may
-     * have been lost a second time.
-     */
-    public static boolean storeCallerReportedChargeback(LockedPayment payment, String disputeId, Money lost) {
-        PaymentsRecord row = payment.row;
-        // A caller's dispute IDs are unique only within a payment. The prefix prevents a collision with a provider's
-        // ID.
-        String reference = "caller:" + disputeId + "@" + row.getCaller() + "/" + row.getPaymentId();
-        Origin origin = payment.origin(ReportSource.CALLER, Origin.Grade.LATEST_PROOF, false);
-        LockedOutflow outflow = LockedOutflow.lockOrAdd(payment.tx, origin, OutflowKind.DISPUTE, reference);
-        Money storedAmount = outflow.outflow().amount();
-        if (storedAmount == null) {
-            var loss = new ReportedRefund(
-                    reference, List.of(row.getProviderPaymentId()), lost, Status.LOST.toOutflowStatus());
-            outflow.applyReport(loss, origin, null);
-            outflow.save();
-            if (hasWinOrLossFromProviderOrFile(payment.tx, row)) {
-                Outflows.flagCallerReportedChargebacks(payment);
-            }
-            return true;
-        }
-        boolean isHigher = storedAmount.minor() < lost.minor();
-        if (isHigher) {
-            outflow.setAmount(lost);
-        }
-        if (!outflow.outflow().lowersBalance()) {
-            outflow.setStatusAfterHint(
-                    OutflowStatus.NONE.afterHint(ReportedRefund.Status.SUCCEEDED, false, false, outflow.now()));
-        }
-        outflow.save();
-        return isHigher;
-    }
-
     public static void setDisputedByCaller(LockedPayment payment, boolean disputed) {
         if (payment.row.getMarkedDisputed() && !disputed) {
             // A read that is in progress may have started before the dispute, so its result must not allow a send.
@@ -284,7 +248,7 @@ public final class Disputes {
         boolean isWin = status == Status.WON && (changed || (dispute.status() == Status.WON && !fromRead));
         if (isWin) {
             Cases.reopenAccepted(payment.tx, payment.row);
-            Outflows.flagCallerReportedChargebacks(payment);
+            CallerChargebacks.compareWithOtherReports(payment);
         }
         // If a win or a loss has changed, check with the provider, because we cannot be sure of the order of reports.
         // Webhooks and our own calls are dated by different clocks, and a slow response can be older than a webhook.
@@ -300,16 +264,6 @@ public final class Disputes {
                 || (!fromRead && DisputeReports.isResultAmbiguous(reports))) {
             PaymentReads.requestAndStopSends(payment);
         }
-    }
-
-    private static boolean hasWinOrLossFromProviderOrFile(Tx tx, PaymentsRecord payment) {
-        return DisputeReports.findGroupedByDispute(tx, payment).stream()
-                        .anyMatch(reports -> currentStatus(reports) == Status.WON)
-                || tx.fetchExists(
-                        OUTFLOWS,
-                        Outflows.ofPayment(payment.getCaller(), payment.getPaymentId()),
-                        OUTFLOWS.KIND.eq(OutflowKind.DISPUTE),
-                        OUTFLOWS.SOURCE.ne(ReportSource.CALLER));
     }
 
     /** Applies the reports that arrived before this transaction registered the payment. Returns whether there were any. */
@@ -387,7 +341,7 @@ public final class Disputes {
         boolean changed = outflow.save();
 
         if (!was.isConfirmed() && outflow.outflow().isConfirmed()) {
-            Outflows.flagCallerReportedChargebacks(locked);
+            CallerChargebacks.compareWithOtherReports(locked);
         }
         return changed;
     }

@@ -2,12 +2,12 @@ package dev.refundfence.engine.evidence;
 
 import dev.refundfence.core.Caller;
 import dev.refundfence.core.Money;
+import dev.refundfence.engine.books.CallerChargebacks;
 import dev.refundfence.engine.books.DisputeReports;
 import dev.refundfence.engine.books.Disputes;
 import dev.refundfence.engine.books.LockedOutflow;
 import dev.refundfence.engine.books.LockedPayment;
 import dev.refundfence.engine.books.Origin;
-import dev.refundfence.engine.books.Outflows;
 import dev.refundfence.engine.books.Payment;
 import dev.refundfence.engine.books.PaymentLocks;
 import dev.refundfence.engine.books.PaymentReads;
@@ -17,6 +17,7 @@ import dev.refundfence.engine.books.rules.OutflowStatus;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.db.Tx;
 import dev.refundfence.engine.types.OutflowKind;
+import dev.refundfence.engine.types.ProviderDirectory;
 import dev.refundfence.engine.types.ReportSource;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.ReportedRefund;
@@ -34,8 +35,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DisputeInbox {
     private final Transactions transactions;
+    private final ProviderDirectory providers;
 
-    public DisputeInbox(Transactions transactions) {
+    public DisputeInbox(Transactions transactions, ProviderDirectory providers) {
+        this.providers = providers;
         this.transactions = transactions;
     }
 
@@ -56,17 +59,29 @@ public final class DisputeInbox {
      * @param lostMinor a positive amount in the payment's currency; null for the whole payment
      * @param disputed the new value for {@link #setDisputed}. A repeat of a known loss never clears that flag, because the caller may have
      *     set it since for another dispute
+     * @throws CallerChargebacks.ConflictException if the provider reports the payment's disputes under other IDs
      */
     public Optional<StoredPayment> reportLoss(
             Caller caller, String paymentId, String disputeId, @Nullable Long lostMinor, boolean disputed) {
         return changePayment(caller, paymentId, payment -> {
-            var lost = new Money(
-                    Objects.requireNonNullElse(lostMinor, payment.row().getCapturedMinor()),
-                    payment.row().getCurrency());
-            if (Disputes.storeCallerReportedChargeback(payment, disputeId, lost) || disputed) {
-                payment.setMarkedDisputed(disputed);
-            }
+            CallerChargebacks.requireNoConflict(payment, disputeId, providers);
+            storeLoss(payment, disputeId, lostMinor, disputed);
         });
+    }
+
+    /** Like {@link #reportLoss}, for a dispute that the caller says is none of those that the provider reports. */
+    public Optional<StoredPayment> reportSeparateLoss(
+            Caller caller, String paymentId, String disputeId, @Nullable Long lostMinor, boolean disputed) {
+        return changePayment(caller, paymentId, payment -> storeLoss(payment, disputeId, lostMinor, disputed));
+    }
+
+    private static void storeLoss(LockedPayment payment, String disputeId, @Nullable Long lostMinor, boolean disputed) {
+        var lost = new Money(
+                Objects.requireNonNullElse(lostMinor, payment.row().getCapturedMinor()),
+                payment.row().getCurrency());
+        if (CallerChargebacks.store(payment, disputeId, lost) || disputed) {
+            payment.setMarkedDisputed(disputed);
+        }
     }
 
     private Optional<StoredPayment> changePayment(Caller caller, String paymentId, Consumer<LockedPayment> change) {
@@ -158,7 +173,7 @@ public final class DisputeInbox {
             boolean saved = OutflowRecorder.saveOutflow(tx, null, outflow, "failed");
             LockedPayment payment = outflow.payment();
             if ((saved || isReversal) && payment != null) {
-                Outflows.flagCallerReportedChargebacks(payment);
+                CallerChargebacks.compareWithOtherReports(payment);
                 // The file reverses a chargeback that does not lower our balance: we may have missed the loss, or the
                 // ID is wrong. Fetch the payment from the provider to find out.
                 if (isReversal && !outflow.outflow().lowersBalance()) {

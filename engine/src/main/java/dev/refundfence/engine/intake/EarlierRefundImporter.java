@@ -219,8 +219,7 @@ final class EarlierRefundImporter {
                 .collect(Collectors.toSet());
         List<KnownRefund> candidates = storedOrListedByRefundId.values().stream()
                 .filter(other -> declaredBefore.contains(other.reference()) && !matched.contains(other))
-                .filter(other ->
-                        other.paidAnotherWay() != refund.wasPaidAnotherWay() && refund.providerRefundId() == null)
+                .filter(other -> other.paidAnotherWay() != refund.wasPaidAnotherWay() && refund.knownRefundId() == null)
                 .filter(other -> money(refund.amountMinor()).equals(other.amount()))
                 .toList();
         String key = refund.operationKey();
@@ -255,7 +254,7 @@ final class EarlierRefundImporter {
     private boolean mayBeUnpaidRequest(EarlierRefund refund, @Nullable KnownRefund match, @Nullable Refund requested) {
         String key = refund.operationKey();
         if (key == null
-                || refund.providerRefundId() != null
+                || refund.knownRefundId() != null
                 || refund.wasPaidAnotherWay()
                 || (match != null && match.operationKey() != null)) {
             return false;
@@ -280,7 +279,7 @@ final class EarlierRefundImporter {
     private boolean isAmbiguousMatch(EarlierRefund refund, KnownRefund match) {
         CompleteBooks books = payment.allBooks();
         return !match.shouldBeDeclared()
-                && !match.reference().equals(refund.providerRefundId())
+                && !match.reference().equals(refund.knownRefundId())
                 && books.refunds().stream().anyMatch(requested -> requested.state() != RefundState.SUCCEEDED);
     }
 
@@ -379,6 +378,19 @@ final class EarlierRefundImporter {
             throw invalid(field + ".operation_key: refund " + match.reference() + " already has the key "
                     + match.operationKey());
         }
+        if (match == null && refund.providerRefundId() == null && !refund.wasPaidAnotherWay() && providerReportsIds()) {
+            throw invalid(field
+                    + ".provider_refund_id is required, because we cannot look this refund up, and would count it again when a webhook"
+                    + " or a settlement file reports it. At Adyen, use the refund's pspReference. To import it without an ID anyway,"
+                    + " set the ID to \"" + EarlierRefund.ID_UNKNOWN + "\"" + OR_PAID_ANOTHER_WAY);
+        }
+    }
+
+    /** False for a provider without lookups and trusted webhooks, whose refunds may have no IDs at all. */
+    private boolean providerReportsIds() {
+        return history.contract().capabilities().webhookIsProof()
+                || history.contract().canReadRefundsOfPayment()
+                || history.contract().lookup().findsRefundsMadeElsewhere();
     }
 
     private boolean wasDeclared(Refund job) {
@@ -417,7 +429,7 @@ final class EarlierRefundImporter {
 
     private static String declaredOrGeneratedId(EarlierRefund refund) {
         String prefix = refund.wasPaidAnotherWay() ? Outflow.DECLARED_TRANSFER_PREFIX : ParsedRefund.LOCAL_ID_PREFIX;
-        return Objects.requireNonNullElseGet(refund.providerRefundId(), () -> prefix + UUID.randomUUID());
+        return Objects.requireNonNullElseGet(refund.knownRefundId(), () -> prefix + UUID.randomUUID());
     }
 
     private ReportedRefund succeededReport(String id, long minor, @Nullable Instant createdNoLaterThan) {

@@ -119,7 +119,7 @@ public final class Registrations {
             return intake.register(payment, new DeclaredHistory(refunds, contract, null, List.of(), requestKey));
         }
         List<String> ids = refunds.stream()
-                .flatMap(refund -> Stream.ofNullable(refund.providerRefundId()))
+                .flatMap(refund -> Stream.ofNullable(refund.knownRefundId()))
                 .toList();
         PaymentReader.Fetched fetched = reads.fetchOrReject(payment, ids);
         var shown = (PaymentRead.Described) fetched.result().read();

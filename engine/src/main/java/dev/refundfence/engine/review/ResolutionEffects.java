@@ -4,12 +4,12 @@ import static dev.refundfence.engine.schema.Tables.CASES;
 
 import dev.refundfence.core.Caller;
 import dev.refundfence.core.Money;
+import dev.refundfence.engine.books.CallerChargebacks;
 import dev.refundfence.engine.books.Cases;
 import dev.refundfence.engine.books.Disputes;
 import dev.refundfence.engine.books.LockedOutflow;
 import dev.refundfence.engine.books.LockedPayment;
 import dev.refundfence.engine.books.Origin;
-import dev.refundfence.engine.books.Outflows;
 import dev.refundfence.engine.books.PaymentReads;
 import dev.refundfence.engine.books.PaymentRegistry;
 import dev.refundfence.engine.books.rules.Outflow;
@@ -148,7 +148,7 @@ record ResolutionEffects(
             saveOutflowInDecidedState(loss, OutflowState.CONFIRMED);
         }
         Disputes.closeByOperatorDecision(payment, disputeId);
-        Outflows.flagCallerReportedChargebacks(payment);
+        CallerChargebacks.compareWithOtherReports(payment);
     }
 
     private void saveOutflowInDecidedState(LockedOutflow outflow, OutflowState state) {

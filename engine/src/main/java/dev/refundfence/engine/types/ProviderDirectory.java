@@ -16,4 +16,7 @@ public interface ProviderDirectory {
     /** The merchant account that this process uses at the provider; null if it is not configured here. */
     @Nullable
     String account(String provider);
+
+    /** Whether a caller may report a lost dispute at the provider under this ID; true if the provider is not configured here. */
+    boolean acceptsDisputeId(String provider, String disputeId);
 }

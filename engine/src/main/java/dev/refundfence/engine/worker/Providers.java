@@ -37,6 +37,12 @@ public final class Providers implements ProviderDirectory {
         return gateway == null ? null : gateway.account();
     }
 
+    @Override
+    public boolean acceptsDisputeId(String name, String disputeId) {
+        ProviderGateway gateway = find(name);
+        return gateway == null || gateway.acceptsDisputeId(disputeId);
+    }
+
     public @Nullable ProviderGateway find(String name) {
         return byName.get(name);
     }

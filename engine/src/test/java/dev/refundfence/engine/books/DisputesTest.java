@@ -122,7 +122,7 @@ class DisputesTest {
         applyStep("pay", "open:a:30:1");
         store.disputes.setDisputed(StoreFixture.SHOP, "pay", true);
         store.disputes.setDisputed(StoreFixture.SHOP, "pay", false);
-        store.disputes.reportLoss(StoreFixture.SHOP, "pay", "other", 10L, false);
+        store.disputes.reportSeparateLoss(StoreFixture.SHOP, "pay", "other", 10L, false);
         assertThat(balance("pay")).isEqualTo("90 disputed");
 
         store.disputes.setDisputed(StoreFixture.SHOP, "pay", true);

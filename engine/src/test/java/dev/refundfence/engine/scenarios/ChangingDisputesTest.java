@@ -1,6 +1,7 @@
 package dev.refundfence.engine.scenarios;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.StoreFixture;
@@ -16,6 +17,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Disputes whose results change, while events are lost or dated by another clock than our reads. */
@@ -362,7 +364,7 @@ class ChangingDisputesTest extends ReadablePayment {
     @ValueSource(booleans = {true, false})
     void operator_is_alerted_if_a_chargeback_may_have_been_counted_twice(boolean callerFirst) {
         List<Runnable> reports = List.of(
-                () -> store.disputes.reportLoss(StoreFixture.SHOP, provider.name, "cb-1", 3_000L, false),
+                () -> store.disputes.reportSeparateLoss(StoreFixture.SHOP, provider.name, "cb-1", 3_000L, false),
                 () -> report(Dispute.Status.LOST, 0));
         (callerFirst ? reports : reports.reversed()).forEach(Runnable::run);
 
@@ -370,5 +372,70 @@ class ChangingDisputesTest extends ReadablePayment {
         books.lookUp();
 
         assertThat(books.cases()).containsExactly("report_unconfirmed");
+    }
+
+    /** The caller reports 50.00, the provider and a file 30.00, and a large file 50.00. */
+    @ParameterizedTest
+    @CsvSource({
+        "caller lost, 3000",
+        "lost caller, 3000",
+        "caller lost caller, 3000",
+        "open caller, 5000",
+        "open caller lost, 3000",
+        "caller read, 3000",
+        "caller large-file, 5000",
+        "large-file caller, 5000",
+        "caller file lost, 3000",
+        "file caller lost, 3000",
+        "caller lost won, 0"
+    })
+    void loss_that_the_caller_reports_under_the_providers_id_counts_once(String steps, long externalMinor) {
+        for (String step : steps.split(" ", -1)) {
+            switch (step) {
+                case "caller" -> store.disputes.reportLoss(StoreFixture.SHOP, provider.name, "dp", 5_000L, false);
+                case "open" -> report(Dispute.Status.OPEN, 0);
+                case "lost" -> report(Dispute.Status.LOST, 1);
+                case "won" -> report(Dispute.Status.WON, 2);
+                case "read" -> books.show(dispute(Dispute.Status.LOST));
+                case "file" -> chargeBack();
+                case "large-file" ->
+                    books.importChargeback(new ReportedRefund(
+                            "dp", List.of(provider.name), new Money(5_000, "EUR"), ReportedRefund.Status.SUCCEEDED));
+                default -> throw new IllegalArgumentException(step);
+            }
+        }
+
+        assertThat(books.balance().externalMinor()).isEqualTo(externalMinor);
+        assertThat(books.cases()).isEmpty();
+    }
+
+    @Test
+    void only_the_first_report_of_a_loss_that_the_provider_has_reported_clears_the_callers_mark() {
+        report(Dispute.Status.LOST, 0);
+        for (boolean isRepeat : List.of(false, true)) {
+            store.disputes.setDisputed(StoreFixture.SHOP, provider.name, true);
+
+            store.disputes.reportLoss(StoreFixture.SHOP, provider.name, "dp", null, false);
+
+            assertThat(books.balance().disputed()).isEqualTo(isRepeat);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void new_loss_under_another_id_is_rejected_once_the_provider_has_reported_a_dispute(boolean inAFile) {
+        store.disputes.reportLoss(StoreFixture.SHOP, provider.name, "earlier", 100L, false);
+        if (inAFile) {
+            chargeBack();
+        } else {
+            report(Dispute.Status.OPEN, 0);
+        }
+        long before = books.balance().externalMinor();
+
+        store.disputes.reportLoss(StoreFixture.SHOP, provider.name, "earlier", 100L, false);
+        assertThatThrownBy(() -> store.disputes.reportLoss(StoreFixture.SHOP, provider.name, "cb-1", 3_000L, false))
+                .hasMessageContainingAll("already has the dispute dp", "separate_dispute");
+
+        assertThat(books.balance().externalMinor()).isEqualTo(before);
     }
 }

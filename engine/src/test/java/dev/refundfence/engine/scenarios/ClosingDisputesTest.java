@@ -83,7 +83,7 @@ class ClosingDisputesTest extends ReadablePayment {
 
     @Test
     void chargeback_is_flagged_as_a_possible_duplicate_when_operators_close_a_dispute_as_lost() {
-        store.disputes.reportLoss(SHOP, provider.name, "cb-1", 3_000L, false);
+        store.disputes.reportSeparateLoss(SHOP, provider.name, "cb-1", 3_000L, false);
 
         store.decide(closing("dp", 3_000L));
 

@@ -237,7 +237,8 @@ class LateStatusChangesTest extends ReadablePayment {
         Runnable win = source.equals("event")
                 ? () -> books.inbox.store(books.source(), dispute(Dispute.Status.WON))
                 : () -> books.importChargeback(new ReportedRefund("dp", List.of(provider.name), THIRTY, Status.FAILED));
-        Runnable loss = () -> store.disputes.reportLoss(StoreFixture.SHOP, provider.name, "cb-1", 3_000L, false);
+        Runnable loss =
+                () -> store.disputes.reportSeparateLoss(StoreFixture.SHOP, provider.name, "cb-1", 3_000L, false);
         (winFirst ? List.of(win, loss) : List.of(loss, win)).forEach(Runnable::run);
 
         books.aDayPasses();

@@ -1,5 +1,6 @@
 package dev.refundfence.engine.scenarios;
 
+import static dev.refundfence.core.EarlierRefund.ID_UNKNOWN;
 import static dev.refundfence.engine.StoreFixture.SHOP;
 import static dev.refundfence.refund.RejectionCode.PAYMENT_CONFLICT;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -209,7 +210,7 @@ class PaymentCorrectionTest extends PaymentWithAPast {
     @Test
     void payment_id_cannot_change_after_its_refund_history_is_imported() {
         isReadable = false;
-        registrations.register(payment(wrongId, euros(10_000), new EarlierRefund(3_000, null, null, null)));
+        registrations.register(payment(wrongId, euros(10_000), new EarlierRefund(3_000, null, ID_UNKNOWN, null)));
 
         assertRejectedWhole(() -> correct(10_000), PAYMENT_CONFLICT, "earlier refunds");
     }

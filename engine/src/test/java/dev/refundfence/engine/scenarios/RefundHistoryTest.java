@@ -1,5 +1,6 @@
 package dev.refundfence.engine.scenarios;
 
+import static dev.refundfence.core.EarlierRefund.ID_UNKNOWN;
 import static dev.refundfence.engine.StoreFixture.SHOP;
 import static dev.refundfence.refund.RejectionCode.HISTORY_INVALID;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -241,7 +242,7 @@ class RefundHistoryTest extends PaymentWithAPast {
         register();
         work(accepted("old", 3_000));
 
-        register(new EarlierRefund(3_000, LONG_AGO, null, key("old")));
+        register(new EarlierRefund(3_000, LONG_AGO, ID_UNKNOWN, key("old")));
 
         assertThat(books.balance().refundableMinor()).isEqualTo(4_000);
         assertThat(books.cases()).singleElement().asString().contains("paid_twice");
@@ -256,7 +257,7 @@ class RefundHistoryTest extends PaymentWithAPast {
         ours.status = ReportedRefund.Status.FAILED;
         webhook(ours);
 
-        register(new EarlierRefund(3_000, LONG_AGO, null, key("old")));
+        register(new EarlierRefund(3_000, LONG_AGO, ID_UNKNOWN, key("old")));
 
         assertThat(books.balance().refundableMinor()).isEqualTo(7_000);
     }
@@ -276,7 +277,20 @@ class RefundHistoryTest extends PaymentWithAPast {
     void rejects_imported_refunds_that_exceed_captured_amount() {
         isReadable = false;
 
-        assertIsInvalid("110.00 EUR would be refunded", whole, new EarlierRefund(8_000, null, null, null));
+        assertIsInvalid("110.00 EUR would be refunded", whole, new EarlierRefund(8_000, null, ID_UNKNOWN, null));
+    }
+
+    @Test
+    void refund_that_we_cannot_look_up_is_imported_without_its_id_only_on_purpose() {
+        isReadable = false;
+        var withoutId = new EarlierRefund(3_000, LONG_AGO, null, null);
+
+        assertIsInvalid("[0].provider_refund_id is required, because we cannot look", withoutId);
+        assertThat(ask("new", 100, payment(id, euros(10_000), withoutId))).isInstanceOf(IntakeResult.Rejected.class);
+
+        register(new EarlierRefund(3_000, LONG_AGO, ID_UNKNOWN, null), new EarlierRefund(500, null, ID_UNKNOWN, null));
+        assertThat(register(withoutId)).as("a repeat").isInstanceOf(RegistrationResult.AlreadyRegistered.class);
+        assertThat(books.balance().refundableMinor()).isEqualTo(6_500);
     }
 
     @Test
@@ -367,8 +381,8 @@ class RefundHistoryTest extends PaymentWithAPast {
     void concurrent_imports_of_the_same_refund_reduce_the_balance_only_once() {
         isReadable = false;
 
-        List<RegistrationResult> answers =
-                Concurrently.run(Collections.nCopies(4, () -> register(new EarlierRefund(3_000, null, null, null))));
+        List<RegistrationResult> answers = Concurrently.run(
+                Collections.nCopies(4, () -> register(new EarlierRefund(3_000, null, ID_UNKNOWN, null))));
 
         assertThat(answers)
                 .filteredOn(RegistrationResult.Registered.class::isInstance)
@@ -396,7 +410,7 @@ class RefundHistoryTest extends PaymentWithAPast {
         assertIsInvalid("[0].operation_key: nothing shows", new EarlierRefund(3_000, null, null, key("new")));
         assertIsInvalid("[0].operation_key: nothing shows", new EarlierRefund(3_000, Instant.now(), null, key("new")));
 
-        var carried = payment(id, euros(10_000), new EarlierRefund(3_000, LONG_AGO, null, key("old")));
+        var carried = payment(id, euros(10_000), new EarlierRefund(3_000, LONG_AGO, ID_UNKNOWN, key("old")));
         assertThat(ask("old", 3_000, carried)).isInstanceOf(IntakeResult.Rejected.class);
         registrations.register(carried);
         assertIsAnsweredAsPaid(ask("old", 3_000, carried));
@@ -458,7 +472,7 @@ class RefundHistoryTest extends PaymentWithAPast {
     @Test
     void reimporting_a_refund_as_a_manual_payout_does_not_count_it_twice() {
         isReadable = false;
-        register(new EarlierRefund(3_000, LONG_AGO, null, key("old")));
+        register(new EarlierRefund(3_000, LONG_AGO, ID_UNKNOWN, key("old")));
         register(new EarlierRefund(3_000, LONG_AGO, null, key("old"), true));
 
         assertThat(books.balance().refundableMinor()).isEqualTo(7_000);
@@ -490,7 +504,7 @@ class RefundHistoryTest extends PaymentWithAPast {
     @Test
     void imported_refund_cannot_be_changed_into_a_manual_payout_if_it_has_no_key() {
         isReadable = false;
-        register(new EarlierRefund(3_000, LONG_AGO, null, null));
+        register(new EarlierRefund(3_000, LONG_AGO, ID_UNKNOWN, null));
 
         assertIsInvalid("declared before", new EarlierRefund(3_000, LONG_AGO, null, null, true));
     }

@@ -47,6 +47,14 @@ public interface ProviderGateway {
     default void requireSeller(String seller) {}
 
     /**
+     * Whether a caller may report a lost dispute under this ID. If {@link #readPayment} lists disputes, override this method to accept only
+     * the format of the provider's own dispute IDs, because a dispute with another ID would be counted twice.
+     */
+    default boolean acceptsDisputeId(String disputeId) {
+        return true;
+    }
+
+    /**
      * Whether the ID is an alternative ID for a payment, such as a Stripe charge ({@code ch_…}) instead of its payment intent
      * ({@code pi_…}). {@link #findPayment} resolves such an ID. It may return the same ID, for example for a Stripe charge that has no
      * payment intent.

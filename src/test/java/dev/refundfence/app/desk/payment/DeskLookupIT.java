@@ -109,9 +109,9 @@ class DeskLookupIT {
     void imported_refund_is_shown_as_paid_by_another_system() {
         register("lamp-4", """
                 {"provider":"adyen","provider_payment_id":"%s","captured_minor":10000,"currency":"EUR","earlier_refunds":[
-                 {"amount_minor":3000,"operation_key":"old-1","refunded_at":"2020-03-04T05:00:00Z"},
+                 {"amount_minor":3000,"operation_key":"old-1","provider_refund_id":"unknown","refunded_at":"2020-03-04T05:00:00Z"},
                  {"amount_minor":1000,"operation_key":"old-2","paid_another_way":true},
-                 {"amount_minor":500}]}""".formatted(SharedStack.OTHERS.get("adyen").paymentId(7_500_002)));
+                 {"amount_minor":500,"provider_refund_id":"unknown"}]}""".formatted(SharedStack.OTHERS.get("adyen").paymentId(7_500_002)));
 
         assertThat(ann.open(scene.page("refund", "old-1")).text())
                 .contains(

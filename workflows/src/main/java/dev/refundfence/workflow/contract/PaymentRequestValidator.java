@@ -151,7 +151,7 @@ public final class PaymentRequestValidator {
 
     private static @Nullable String checkEarlierRefund(EarlierRefund refund, Set<String> keys, Set<String> ids) {
         String key = refund.operationKey();
-        String id = refund.providerRefundId();
+        String id = refund.knownRefundId();
         if (refund.amountMinor() <= 0 || refund.amountMinor() > Money.MAX_MINOR) {
             return ".amount_minor must be 1 to " + Money.MAX_MINOR + " minor units, but is " + refund.amountMinor();
         }

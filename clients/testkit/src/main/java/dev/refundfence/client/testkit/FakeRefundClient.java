@@ -352,7 +352,7 @@ public final class FakeRefundClient implements RefundClient {
     private static Refund toSucceededRefund(String paymentId, EarlierRefund earlier, String currency) {
         var request = new NewRefund(
                 Objects.requireNonNull(earlier.operationKey()), paymentId, new Money(earlier.amountMinor(), currency));
-        return new Refund(request, State.SUCCEEDED, request.amount(), earlier.providerRefundId(), null, null);
+        return new Refund(request, State.SUCCEEDED, request.amount(), earlier.knownRefundId(), null, null);
     }
 
     private boolean hasConflictingKey(Refund earlier) {
@@ -421,7 +421,7 @@ public final class FakeRefundClient implements RefundClient {
     private static boolean listsItselfWithoutProof(NewPayment payment, NewRefund request) {
         return payment.earlierRefunds().stream()
                 .anyMatch(earlier -> request.key().equals(earlier.operationKey())
-                        && earlier.providerRefundId() == null
+                        && earlier.knownRefundId() == null
                         && !earlier.wasPaidAnotherWay());
     }
 

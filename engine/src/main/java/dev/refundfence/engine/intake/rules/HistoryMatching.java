@@ -57,7 +57,7 @@ public final class HistoryMatching {
     public static Map<Integer, KnownRefund> match(
             List<EarlierRefund> declared, String currency, Collection<KnownRefund> known) {
         List<BiPredicate<EarlierRefund, KnownRefund>> rulesMostCertainFirst = List.of(
-                (refund, other) -> other.reference().equals(refund.providerRefundId()),
+                (refund, other) -> other.reference().equals(refund.knownRefundId()),
                 (refund, other) -> hasSameAmountAndNoIdConflict(refund, other, currency)
                         && (other.lowersBalance() || other.shouldBeDeclared())
                         && other.operationKey() != null
@@ -97,7 +97,7 @@ public final class HistoryMatching {
 
     private static boolean hasSameAmountAndNoIdConflict(EarlierRefund refund, KnownRefund other, String currency) {
         return new Money(refund.amountMinor(), currency).equals(other.amount())
-                && (refund.providerRefundId() == null || !other.hasProviderId());
+                && (refund.knownRefundId() == null || !other.hasProviderId());
     }
 
     private static boolean datesMayMatch(EarlierRefund refund, KnownRefund other) {

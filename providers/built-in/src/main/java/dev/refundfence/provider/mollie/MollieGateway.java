@@ -57,6 +57,11 @@ final class MollieGateway extends HttpGateway {
     }
 
     @Override
+    public boolean acceptsDisputeId(String disputeId) {
+        return disputeId.startsWith("chb_");
+    }
+
+    @Override
     public void requirePaymentId(String providerPaymentId) {
         if (!MollieRefund.PAYMENT_ID.matcher(providerPaymentId).matches()) {
             throw new IllegalArgumentException(

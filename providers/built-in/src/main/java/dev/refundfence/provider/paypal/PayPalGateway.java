@@ -48,6 +48,11 @@ final class PayPalGateway extends HttpGateway {
     // Only capital letters are accepted. Otherwise one capture could be registered in upper and in lower case, as two
     // payments, each of which could be refunded in full.
     @Override
+    public boolean acceptsDisputeId(String disputeId) {
+        return disputeId.startsWith("PP-");
+    }
+
+    @Override
     public void requirePaymentId(String providerPaymentId) {
         if (!providerPaymentId.matches("[A-Z0-9]{10,36}")) {
             throw new IllegalArgumentException(

@@ -36,6 +36,11 @@ final class StripeGateway extends HttpGateway {
     }
 
     @Override
+    public boolean acceptsDisputeId(String disputeId) {
+        return disputeId.startsWith("dp_") || disputeId.startsWith("du_");
+    }
+
+    @Override
     public void requirePaymentId(String providerPaymentId) {
         StripeRequest.requirePaymentId(providerPaymentId);
     }
