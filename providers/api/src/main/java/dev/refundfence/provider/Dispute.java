@@ -27,6 +27,11 @@ public record Dispute(
         providerPaymentIds = List.copyOf(providerPaymentIds);
     }
 
+    /** The disputed part of this payment, in its minor units. That is all of it if the amount is unknown or in another currency. */
+    public long countedMinor(Money captured) {
+        return amount != null && amount.currency().equals(captured.currency()) ? amount.minor() : captured.minor();
+    }
+
     /** The status of the dispute. */
     public enum Status implements LowerCaseEnum {
         /** Not decided yet. */

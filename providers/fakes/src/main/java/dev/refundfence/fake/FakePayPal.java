@@ -25,8 +25,8 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * A fake of PayPal. Access tokens expire after nine hours, and idempotency keys after six hours. A refund request that repeats a key gets
- * that refund in its current status; one that repeats only an invoice id is rejected. A dispute's status is {@code OPEN} or its outcome
- * code.
+ * that refund in its current status; one that repeats only an invoice id is rejected. A dispute's status is {@code INQUIRY}, {@code OPEN} or
+ * its outcome code. During an inquiry, a partial refund is rejected.
  */
 public final class FakePayPal extends FakeProvider {
 
@@ -152,7 +152,7 @@ public final class FakePayPal extends FakeProvider {
 
     @Override
     void onDisputeChanged(Payment payment, String status) {
-        String type = status.equals("OPEN") ? "CUSTOMER.DISPUTE.CREATED" : "CUSTOMER.DISPUTE.RESOLVED";
+        String type = status.matches("INQUIRY|OPEN") ? "CUSTOMER.DISPUTE.CREATED" : "CUSTOMER.DISPUTE.RESOLVED";
         publishEvent(number -> eventJson(number, type, disputeJson(payment)));
     }
 
@@ -206,6 +206,9 @@ public final class FakePayPal extends FakeProvider {
             issue = "DECIMAL_PRECISION";
         } else if (send.amount() > refundableAmount(payment.id())) {
             issue = refundableAmount(payment.id()) == 0 ? "CAPTURE_FULLY_REFUNDED" : "REFUND_AMOUNT_EXCEEDED";
+        } else if (send.amount() < refundableAmount(payment.id())
+                && "INQUIRY".equals(disputeStatusByPayment.get(payment.id()))) {
+            issue = "TRANSACTION_DISPUTED";
         } else if (lacksFunds(send)) {
             issue = "REFUND_FAILED_INSUFFICIENT_FUNDS";
         }
@@ -367,11 +370,12 @@ public final class FakePayPal extends FakeProvider {
         String status = disputeStatusByPayment.get(payment.id());
         return """
             {"dispute_id":"PP-%1$s","disputed_transactions":[{"seller_transaction_id":"%1$s"}],"dispute_amount":%2$s,\
-            "dispute_life_cycle_stage":"CHARGEBACK","status":%3$s}\
+            "dispute_life_cycle_stage":"%3$s","status":%4$s}\
             """.formatted(
                         payment.id(),
                         amountJson(payment.captured(), payment),
-                        "OPEN".equals(status)
+                        "INQUIRY".equals(status) ? "INQUIRY" : "CHARGEBACK",
+                        "INQUIRY".equals(status) || "OPEN".equals(status)
                                 ? "\"OPEN\""
                                 : "\"RESOLVED\",\"dispute_outcome\":{\"outcome_code\":\"" + status + "\"}");
     }

@@ -43,8 +43,6 @@ final class PayPalPayment {
     private static final int MAX_UNLISTED_REFUNDS = 20;
 
     private static final Set<String> UNPAID_STATUSES = Set.of("DECLINED", "FAILED");
-    private static final Set<String> DISPUTE_ENDED_BY_REFUND_REASONS =
-            Set.of("SELLER_ISSUED_REFUND", "PARTIAL_REFUND_OFFER_ACCEPTED");
 
     private final PayPalApi api;
     private final PaymentQuery query;
@@ -52,7 +50,6 @@ final class PayPalPayment {
     private final List<ProviderEvent> refunds = new ArrayList<>();
     private final List<Dispute> disputes = new ArrayList<>();
     private @Nullable PaymentHint refundedTotalHint;
-    private boolean hasUnclearDispute;
 
     PayPalPayment(PayPalApi api, PaymentQuery query, Supplier<List<String>> knownRefundIds) {
         this.api = api;
@@ -112,7 +109,7 @@ final class PayPalPayment {
     }
 
     private static Capture stateOf(Json capture) throws PaymentReadException {
-        String status = capture.string("status");
+        String status = statusOf(capture);
         if (UNPAID_STATUSES.contains(status)) {
             return Capture.ENDED;
         }
@@ -121,6 +118,14 @@ final class PayPalPayment {
             case "COMPLETED", "PARTIALLY_REFUNDED", "REFUNDED" -> Capture.DONE;
             default -> throw PaymentReadException.unreadable("status");
         };
+    }
+
+    /** A capture that was refunded while it was pending will not complete. */
+    private static String statusOf(Json capture) {
+        return capture.string("status").equals("PENDING")
+                        && capture.string("status_details", "reason").equals("REFUNDED")
+                ? "REFUNDED"
+                : capture.string("status");
     }
 
     /** During a dispute PayPal holds the money, and shows the capture as pending. */
@@ -135,7 +140,7 @@ final class PayPalPayment {
         if (state != Capture.DONE) {
             return PaymentRead.Described.uncollected(amount, state);
         }
-        String status = capture.string("status");
+        String status = statusOf(capture);
         // A capture shows no refunded total, so its status gives only a lower bound, in minor units.
         long minRefunded = switch (status) {
             case "PARTIALLY_REFUNDED" -> 1;
@@ -167,12 +172,24 @@ final class PayPalPayment {
         if (total > minRefunded) {
             refundedTotalHint = new PaymentHint(ids, new Money(total, amount.currency()));
         }
-        fetchAndAddDisputes();
+        var disputeReader = new PayPalDisputes(query.providerPaymentId(), listed == null ? all : listed);
+        long listedMinor = disputeReader.listedMinor();
+        // During an inquiry, PayPal accepts only a refund of all that is left, which ends the inquiry. So an inquiry
+        // counts as a dispute if it stands in the way of this payout, or explains the capture's status.
+        boolean countsInquiry = isHeldForDispute(capture)
+                || minRefunded > listedMinor
+                || (query.amount().minor() > 0
+                        && (query.key() == null || query.amount().minor() < amount.minor() - listedMinor));
+        List<Json> cases = fetchDisputes();
+        for (Json dispute : cases) {
+            if (countsInquiry || !PayPalDisputes.isOpenInquiry(dispute)) {
+                disputes.add(disputeReader.parse(dispute, amount, cases.size() > 1));
+            }
+        }
         // PayPal shows a capture as refunded after a chargeback too, so disputed money is deducted from the total.
         long lost = disputes.stream()
                 .filter(dispute -> dispute.status() != Dispute.Status.WON)
-                .mapToLong(dispute ->
-                        Objects.requireNonNullElse(dispute.amount(), amount).minor())
+                .mapToLong(dispute -> dispute.countedMinor(amount))
                 .sum();
         // PARTIALLY_REFUNDED may remain after the only refund has failed. So that status is ignored if the order lists
         // any refund.
@@ -180,7 +197,7 @@ final class PayPalPayment {
         RefundCoverage verdict = RefundCoverage.assess(query, refunds, Math.max(minRefundedByStatus, total) - lost);
         boolean mayLackARefund = listed == null
                 && !(foundAllKnown && all.stream().allMatch(PayPalPayment::showsRefundedTotalOrHasFailed));
-        if ((hasUnclearDispute || mayLackARefund) && verdict == RefundCoverage.EXPLAINED) {
+        if ((disputeReader.hasUnclearOutcome() || mayLackARefund) && verdict == RefundCoverage.EXPLAINED) {
             verdict = RefundCoverage.UNEXPLAINED;
         }
         return new PaymentRead.Described(
@@ -234,7 +251,7 @@ final class PayPalPayment {
         return refund.captureRefundedTotal() != null || refund.parsed().status() == Status.FAILED;
     }
 
-    private void fetchAndAddDisputes() throws PaymentReadException {
+    private List<Json> fetchDisputes() throws PaymentReadException {
         Json page = fetch("/v1/customer/disputes?disputed_transaction_id=" + query.providerPaymentId(), "disputes");
         // PayPal may omit "items" if there are no disputes. The page must then have nothing but links and counts.
         requireReadable(
@@ -252,60 +269,16 @@ final class PayPalPayment {
                 items.size() <= MAX_DISPUTES
                         && items.size() >= Objects.requireNonNullElse(page.number("total_items"), 0L),
                 "disputes.total_items");
+        List<Json> fetched = new ArrayList<>();
         for (Json item : items) {
             String id = item.string("dispute_id");
             requireReadable(PayPalRefund.ID_PATTERN.matcher(id).matches(), "dispute_id");
             // The list does not show how a dispute ended, so each one is fetched.
             Json dispute = fetch("/v1/customer/disputes/" + id, "dispute");
             requireReadable(dispute.string("dispute_id").equals(id), "dispute_id");
-            addDispute(id, dispute);
+            fetched.add(dispute);
         }
-    }
-
-    private void addDispute(String id, Json dispute) {
-        boolean isResolved = dispute.string("status").equals("RESOLVED");
-        boolean isInquiry = dispute.string("dispute_life_cycle_stage").equals("INQUIRY");
-        if (isInquiry && !isResolved) {
-            return;
-        }
-        Json outcome = dispute.object("dispute_outcome");
-        Money refunded = PayPalRefund.amount(outcome, "amount_refunded");
-        Money amount =
-                refunded != null && refunded.minor() > 0 ? refunded : PayPalRefund.amount(dispute, "dispute_amount");
-        long listed = refunds.stream()
-                .map(event -> Objects.requireNonNull(event.refund()))
-                .filter(refund -> refund.status() != Status.FAILED && refund.amount() != null)
-                .mapToLong(refund -> Objects.requireNonNull(refund.amount()).minor())
-                .sum();
-        boolean endedByRefund = DISPUTE_ENDED_BY_REFUND_REASONS.contains(outcome.string("outcome_reason"));
-        Dispute.Status status = switch (isResolved ? outcome.string("outcome_code") : "OPEN") {
-            case "OPEN" -> Dispute.Status.OPEN;
-            case "RESOLVED_SELLER_FAVOUR", "CANCELED_BY_BUYER", "DENIED" -> Dispute.Status.WON;
-            case "RESOLVED_BUYER_FAVOUR", "ACCEPTED" -> {
-                // The merchant's own refund has ended the dispute. That money is already recorded as the refund, so
-                // report WON, or it would be deducted again as a lost dispute.
-                if (endedByRefund && amount != null && listed >= amount.minor()) {
-                    yield Dispute.Status.WON;
-                }
-                yield endedByRefund || (isInquiry && listed > 0) ? flagUnclearAndCountAsWon() : Dispute.Status.LOST;
-            }
-            default -> flagUnclearAndCountAsWon();
-        };
-        disputes.add(new Dispute(
-                id,
-                List.of(query.providerPaymentId()),
-                status,
-                amount == null || amount.minor() == 0 ? null : amount,
-                null));
-    }
-
-    /**
-     * For a dispute that has ended without showing whether the buyer got money that our records lack. Returns WON, so that nothing is
-     * deducted from the refundable balance, but sets the flag that keeps the payment's refunds from being sent.
-     */
-    private Dispute.Status flagUnclearAndCountAsWon() {
-        hasUnclearDispute = true;
-        return Dispute.Status.WON;
+        return fetched;
     }
 
     private Json fetch(String path, String resource) throws PaymentReadException {

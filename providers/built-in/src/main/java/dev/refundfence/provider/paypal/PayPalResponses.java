@@ -13,66 +13,43 @@ import dev.refundfence.provider.ProviderOutcome.NotSent;
 import dev.refundfence.provider.ProviderOutcome.Pending;
 import dev.refundfence.provider.ProviderOutcome.Unknown;
 import dev.refundfence.provider.Response;
-import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.StopReason;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Maps PayPal's responses to outcomes. An error code (PayPal calls it an "issue") that is not listed here gives {@code Unknown}. */
+/** Maps PayPal's responses to outcomes. {@link PayPalIssues} interprets their error codes. */
 final class PayPalResponses {
-
-    /** Rejections because the payment was already refunded or charged back, perhaps by our own earlier send whose response was lost. */
-    private static final Pattern REFUNDED_OR_CHARGED_BACK =
-            Pattern.compile("CAPTURE_FULLY_REFUNDED|REFUND_AMOUNT_EXCEEDED|REFUND_NOT_PERMITTED_DUE_TO_CHARGEBACK");
-
-    private static final Pattern FINAL_REJECTION_ISSUES =
-            Pattern.compile("CAPTURE_FULLY_REFUNDED|REFUND_AMOUNT_EXCEEDED"
-                    + "|MAX_NUMBER_OF_REFUNDS_EXCEEDED|REFUND_TIME_LIMIT_EXCEEDED|PARTIAL_REFUND_NOT_ALLOWED"
-                    + "|REFUND_AMOUNT_TOO_LOW|PAYER_ACCOUNT_LOCKED_OR_CLOSED|(REFUND_CAPTURE_)?CURRENCY_MISMATCH"
-                    + "|INVALID_CURRENCY_CODE|DECIMAL\\w+|CANNOT_BE_\\w+");
-
-    // Rejections about our account, our request or a temporary state. The refund goes to review instead of failing, or
-    // one wrong setting would fail every refund.
-    private static final Pattern FIXABLE_REJECTION_ISSUES =
-            Pattern.compile("PAYEE_ACCOUNT_\\w+|REFUND_IS_RESTRICTED|PLATFORM_FEE_\\w+"
-                    + "|MISSING_REQUIRED_PARAMETER|INVALID_PARAMETER_SYNTAX|INVALID_STRING_LENGTH|PERMISSION_DENIED"
-                    + "|INVALID_RESOURCE_ID");
-
-    private static final Pattern DISPUTED_ISSUES = Pattern.compile(
-            "TRANSACTION_DISPUTED|CAPTURE_DISPUTED_PARTIAL_REFUND_NOT_ALLOWED|REFUND_NOT_PERMITTED_DUE_TO_CHARGEBACK");
 
     private PayPalResponses() {}
 
     static ProviderResult sendResult(SendRequest send, HttpResult http) {
         if (http instanceof Replied response && Set.of(400, 403, 404, 422).contains(response.status())) {
             List<String> issues = issueCodes(response);
-            // The response is a rejection only if we know every error code ("issue") in it. An unknown one, such as
-            // DUPLICATE_INVOICE_ID, may mean that our refund exists.
-            List<Declined> rejections = issues.stream()
-                    .map(PayPalResponses::rejectionFor)
-                    .filter(Objects::nonNull)
-                    .toList();
-            if (!issues.isEmpty() && rejections.size() == issues.size()) {
-                boolean wasRefundedOrChargedBack =
-                        issues.stream().anyMatch(REFUNDED_OR_CHARGED_BACK.asMatchPredicate());
+            if (!issues.isEmpty() && issues.stream().noneMatch(PayPalIssues::mayBePaid)) {
+                // The refund fails only if every code is final.
+                List<Declined> declines =
+                        issues.stream().map(PayPalIssues::decline).toList();
                 return errorResult(
-                        rejections.getFirst(),
+                        declines.stream()
+                                .filter(decline -> decline.reviewReason() != null)
+                                .findFirst()
+                                .orElse(declines.getFirst()),
                         response,
-                        wasRefundedOrChargedBack ? new PaymentHint(List.of(send.providerPaymentId()), null) : null);
+                        issues.stream().anyMatch(PayPalIssues::saysRefundedOrChargedBack)
+                                ? new PaymentHint(List.of(send.providerPaymentId()), null)
+                                : null);
             }
         }
         return ProviderResult.fromHttp(http, response -> nonRejectionResult(send, response));
     }
 
     /**
-     * Interprets a response that is no known rejection. PayPal may omit the link to the capture, which is then the one in
+     * Interprets a response that is no rejection. PayPal may omit the link to the capture, which is then the one in
      * our request. It may omit the amount too, and the refund is then pending until a lookup shows it.
      */
     private static ProviderResult nonRejectionResult(SendRequest send, Replied response) {
@@ -140,7 +117,8 @@ final class PayPalResponses {
         if (resource.equals("disputes") && isForbidden(response)) {
             return new NotSent(
                     StopReason.CREDENTIALS_REJECTED,
-                    "permission_missing: enable the Customer disputes feature for the PayPal application",
+                    "permission_missing: enable the Customer disputes feature for the PayPal application."
+                            + " PayPal can take nine hours to apply the change",
                     null);
         }
         return resource.equals("capture") && isMissingOrForbidden(response)
@@ -190,27 +168,6 @@ final class PayPalResponses {
 
     private static boolean isSuccess(Replied response) {
         return response.status() == 200 || response.status() == 201;
-    }
-
-    private static @Nullable Declined rejectionFor(String issue) {
-        String code = issue.toLowerCase(Locale.ROOT);
-        if (issue.equals("REFUND_FAILED_INSUFFICIENT_FUNDS")) {
-            return new Declined(code, ReviewReason.INSUFFICIENT_BALANCE, false);
-        }
-        if (issue.equals("PENDING_CAPTURE")) {
-            return new Declined(code, ReviewReason.NOT_CAPTURED, false);
-        }
-        if (DISPUTED_ISSUES.matcher(issue).matches()) {
-            return new Declined(code, ReviewReason.PAYMENT_DISPUTED, false);
-        }
-        // The customer may have the money anyway, from a reversal of the capture.
-        if (issue.equals("REFUND_NOT_ALLOWED")) {
-            return new Declined(code, ReviewReason.DECLINE_UNCLEAR, false);
-        }
-        if (FIXABLE_REJECTION_ISSUES.matcher(issue).matches()) {
-            return new Declined(code, ReviewReason.FIX_AND_RESEND, false);
-        }
-        return FINAL_REJECTION_ISSUES.matcher(issue).matches() ? new Declined(code) : null;
     }
 
     private static List<String> issueCodes(Replied response) {

@@ -151,6 +151,9 @@ final class PayPalWebhooks implements WebhookReader {
         } else if (type.matches("PAYMENT\\.(CAPTURE|SALE)\\.(COMPLETED|DENIED|DECLINED)")
                 && PayPalRefund.ID_PATTERN.matcher(resource.string("id")).matches()) {
             return new WebhookMessage.CaptureChanged(List.of(resource.string("id")));
+        } else if (type.matches("(CHECKOUT|PAYMENT\\.PAYOUTS-ITEM)\\..+")) {
+            // Some of these are called reversed or refunded, but concern an uncaptured checkout or a payout.
+            return new Ignored();
         } else if (!type.isEmpty()) {
             return WebhookMessage.ofUnhandledType(type, new Authentic(ProviderEvent.unreadable(id, text)));
         }
@@ -159,11 +162,10 @@ final class PayPalWebhooks implements WebhookReader {
                 || !captures.stream().allMatch(PayPalRefund.ID_PATTERN.asMatchPredicate())) {
             return new Authentic(ProviderEvent.unreadable(id, text));
         }
-        boolean isOpenInquiry = resource.string("dispute_life_cycle_stage").equals("INQUIRY")
-                && !resource.string("status").equals("RESOLVED");
         String named = resource.string("dispute_id");
         String disputeId = PayPalRefund.ID_PATTERN.matcher(named).matches() ? named : PaymentHint.ANY_DISPUTE;
-        return isOpenInquiry
+        // An inquiry takes no money, and the read before each send finds it.
+        return PayPalDisputes.isOpenInquiry(resource)
                 ? new Ignored()
                 : new WebhookMessage.Batch(captures.stream()
                         .<WebhookMessage>map(capture ->

@@ -125,7 +125,19 @@ class PayPalTest {
         "403, PERMISSION_DENIED, FIX_AND_RESEND",
         "404, INVALID_RESOURCE_ID, FIX_AND_RESEND",
         "409, PREVIOUS_REQUEST_IN_PROGRESS, unknown",
-        "422, SOMETHING_NEW, unknown",
+        "422, CAPTURED_AMOUNT_FULLY_REFUNDED, final and a hint",
+        "422, REFUND_NOT_SUPPORTED_FOR_PAYMENT_SOURCE REFUND_TIME_EXCEEDED_FOR_PAYMENT_SOURCE REFUND_FAILED_BY_PAYMENT_SOURCE, final",
+        "422, REFUND_CURRENCY_MISMATCH CANNOT_REFUND_SELF CARD_BRAND_NOT_SUPPORTED, final",
+        "422, REFUND_FUNDS_NOT_AVAILABLE, INSUFFICIENT_BALANCE",
+        "422, REFUND_REFUSED_BY_PROCESSOR, FIX_AND_RESEND",
+        "422, REFUND_TRANSACTION_REFUSED, FIX_AND_RESEND",
+        "422, MAX_PAYER_AMOUNT_LIMIT_EXCEEDED, FIX_AND_RESEND",
+        "422, PAYEE_REFUND_AMOUNT_LIMIT_EXCEEDED, FIX_AND_RESEND",
+        "422, SOMETHING_NEW, DECLINE_UNCLEAR",
+        "422, REFUND_TIME_LIMIT_EXCEEDED SOMETHING_NEW, DECLINE_UNCLEAR",
+        "422, DUPLICATE_REFUND, unknown",
+        "422, DUPLICATE_TRANSACTION, unknown",
+        "422, PREVIOUS_REQUEST_IN_PROGRESS, unknown",
         "422, REFUND_AMOUNT_EXCEEDED DUPLICATE_INVOICE_ID, unknown",
         "500, REFUND_AMOUNT_EXCEEDED, unknown"
     })
@@ -199,6 +211,47 @@ class PayPalTest {
                         new Dispute("PP-1", List.of(CAPTURE), status, Money.parseMajorUnits(refunded, "EUR"), null));
     }
 
+    /** The dispute lasts until 20 January, and the order lists a refund of 20.00 EUR from 10 January. */
+    @ParameterizedTest
+    @CsvSource({
+        "05, 20.00, EUR, self, WON",
+        "15, 20.00, EUR, self, LOST",
+        "05, 30.00, EUR, self, LOST",
+        "05, 20.00, USD, self, LOST",
+        "15, 20.00, EUR, appeal, OPEN"
+    })
+    void dispute_is_lost_unless_a_listed_refund_paid_it_or_it_can_be_appealed(
+            String openedOn, String value, String currency, String link, Dispute.Status status) throws IOException {
+        String dispute = """
+                {"dispute_id":"PP-1","status":"RESOLVED","create_time":"2026-01-%sT00:00:00Z","update_time":"2026-01-20T00:00:00Z",\
+                "dispute_amount":{"value":"%s","currency_code":"%s"},"dispute_outcome":{"outcome_code":"RESOLVED_BUYER_FAVOUR"},\
+                "links":[{"rel":"%s"}]}""".formatted(openedOn, value, currency, link);
+
+        PaymentResult result =
+                readScripted("\"PARTIALLY_REFUNDED\"", "{\"items\":[{\"dispute_id\":\"PP-1\"}]}", dispute);
+
+        assertThat(result.disputes()).extracting(Dispute::status).containsExactly(status);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"COMPLETED, 3000, true", "COMPLETED, 10000, false", "PARTIALLY_REFUNDED, 10000, true"})
+    void inquiry_holds_a_refund_unless_the_refund_ends_it(String captureStatus, long minor, boolean isHeld) {
+        paypal.dispute(CAPTURE, "INQUIRY");
+        paypal.showAsUncollected(CAPTURE, captureStatus);
+        send = account.newSendRequest(CAPTURE, new Money(minor, "EUR"));
+
+        assertThat(account.readPayment(send).disputes()).hasSize(isHeld ? 1 : 0);
+        assertThat(shown().disputeOpen()).isEqualTo(isHeld);
+        assertThat(shown().coverage()).isEqualTo(RefundCoverage.EXPLAINED);
+    }
+
+    @Test
+    void capture_that_was_refunded_while_pending_is_not_awaited() throws IOException {
+        PaymentResult result = readScripted("\"PENDING\",\"status_details\":{\"reason\":\"REFUNDED\"}", "{}", "");
+
+        assertThat(((PaymentRead.Described) result.read()).coverage()).isEqualTo(RefundCoverage.UNEXPLAINED);
+    }
+
     @Test
     void payment_on_hold_for_buyer_complaint_counts_as_disputed() throws IOException {
         PaymentResult result =
@@ -221,7 +274,8 @@ class PayPalTest {
             "supplementary_data":{"related_ids":{"order_id":"O1"}}}""".formatted(CAPTURE, status);
         String itsOrder = """
             {"purchase_units":[{"payments":{"captures":[%s],\
-            "refunds":[{"id":"R1","status":"COMPLETED","amount":{"currency_code":"EUR","value":"20.00"}}]}}]}""".formatted(capture);
+            "refunds":[{"id":"R1","status":"COMPLETED","create_time":"2026-01-10T00:00:00Z",\
+                "amount":{"currency_code":"EUR","value":"20.00"}}]}}]}""".formatted(capture);
         try (var server = new RawServer(
                 Stream.of("{\"access_token\":\"t\",\"expires_in\":9000}", capture, itsOrder, disputes, dispute)
                         .map(body -> answering(200, body))
@@ -380,9 +434,11 @@ class PayPalTest {
                 .isInstanceOf(Unknown.class);
     }
 
-    @Test
-    void irrelevant_webhook_is_ignored_even_if_signing_certificate_is_unavailable() throws IOException {
-        String event = "{\"event_type\":\"CHECKOUT.ORDER.APPROVED\"}";
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"BILLING.PLAN.CREATED", "CHECKOUT.PAYMENT-APPROVAL.REVERSED", "PAYMENT.PAYOUTS-ITEM.REFUNDED"})
+    void irrelevant_webhook_is_ignored_even_if_signing_certificate_is_unavailable(String type) throws IOException {
+        String event = "{\"event_type\":\"" + type + "\"}";
         try (var server = new RawServer(answering(503, ""))) {
             account = new TestAccount(new PayPalProvider(), server.address(), paypal.settings());
 
