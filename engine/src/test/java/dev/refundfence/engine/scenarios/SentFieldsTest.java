@@ -144,6 +144,16 @@ class SentFieldsTest {
     }
 
     @Test
+    void address_for_refund_instructions_is_sent_to_stripe() {
+        long job =
+                plain.accept(request(GUEST, Map.of("reverse_transfer", true, "instructions_email", "a+b@example.com")));
+
+        assertThat(plain.turn(job)).isEqualTo("succeeded");
+
+        assertThat(received()).containsEntry("instructions_email", "a+b@example.com");
+    }
+
+    @Test
     void caller_cannot_overwrite_the_metadata_that_we_send_to_stripe() {
         RealAdapter account = atStripe(Map.of("send-metadata", "true", "order-number-from", "payment-id"));
         String trick = "x&metadata[provider_key]=forged&amount=1\n退";
@@ -225,7 +235,7 @@ class SentFieldsTest {
     void validation_error_names_invalid_field_without_revealing_personal_data() {
         assertThat(rejection(plain, request(Map.of(), Map.of("reverse_transfers", true))))
                 .isEqualTo(
-                        "provider_fields.reverse_transfers is not supported by the payment's provider; the supported fields are refund_application_fee, reverse_transfer");
+                        "provider_fields.reverse_transfers is not supported by the payment's provider; the supported fields are instructions_email, refund_application_fee, reverse_transfer");
         assertThat(rejection(plain, request(Map.of(), Map.of("reverse_transfer", "true"))))
                 .isEqualTo("provider_fields.reverse_transfer must be true or false, without quotes");
         assertThat(rejection(sending, request(labels(47), Map.of()))).contains("at most 46 keys");

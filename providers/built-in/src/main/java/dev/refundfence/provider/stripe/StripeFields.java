@@ -11,8 +11,11 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What a caller may add to a refund at Stripe: metadata, and two fields that override {@link ConnectSettings} for that refund. */
+/** What a caller may add to a refund at Stripe: metadata, an e-mail address, and two fields that override {@link ConnectSettings} for that refund. */
 final class StripeFields {
+
+    /** Where Stripe asks the customer for bank details, for payment methods such as Konbini. */
+    static final String INSTRUCTIONS_EMAIL = "instructions_email";
 
     private static final String REVERSE_TRANSFER = "reverse_transfer";
     private static final String REFUND_APPLICATION_FEE = "refund_application_fee";
@@ -25,7 +28,13 @@ final class StripeFields {
             Set.of(StripeRequest.PROVIDER_KEY_FIELD, StripeRequest.OPERATION_KEY_FIELD));
 
     static final RefundFields DECLARED = new RefundFields(
-            Map.of(REVERSE_TRANSFER, new RefundFields.Flag(), REFUND_APPLICATION_FEE, new RefundFields.Flag()),
+            Map.of(
+                    REVERSE_TRANSFER,
+                    new RefundFields.Flag(),
+                    REFUND_APPLICATION_FEE,
+                    new RefundFields.Flag(),
+                    INSTRUCTIONS_EMAIL,
+                    new RefundFields.Text(254)),
             METADATA_LIMITS,
             false,
             request -> isSet(request, REVERSE_TRANSFER));

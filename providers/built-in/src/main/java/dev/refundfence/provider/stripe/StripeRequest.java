@@ -56,6 +56,10 @@ record StripeRequest(String version, @Nullable String seller, String form) {
                                 "metadata[" + PROVIDER_KEY_FIELD + "]",
                                 send.providerKey().value()),
                         parameter(paymentParameterName(send.providerPaymentId()), send.providerPaymentId()),
+                        parameter(
+                                StripeFields.INSTRUCTIONS_EMAIL,
+                                Objects.toString(
+                                        send.callerFields().providerFields().get(StripeFields.INSTRUCTIONS_EMAIL), "")),
                         parameter("metadata[order_number]", labels.orderNumber(MAX_METADATA_LENGTH)),
                         parameter("metadata[reason]", labels.reason(MAX_METADATA_LENGTH)),
                         parameter("reason", FORWARDED_REASONS.contains(labels.reason()) ? labels.reason() : ""),

@@ -53,6 +53,10 @@ final class StripeResponses {
             "authentication_error",
             "rate_limit_error");
 
+    // Stripe creates the refund by itself once a reviewer approves (https://docs.stripe.com/account/approvals). So the
+    // refund must neither count as unpaid nor be sent again.
+    private static final ProviderOutcome AWAITS_APPROVAL = new ProviderOutcome.Pending(null, "approval_required");
+
     private static final String LISTED_STATUS = "listed";
 
     private final SendRequest send;
@@ -183,6 +187,15 @@ final class StripeResponses {
 
     private ProviderOutcome outcome(Replied response, StripeBody body) {
         String code = StripeDeclines.errorCode(body);
+        // Stripe does not document the status of these errors, and a 403 would otherwise pause the whole account.
+        if (action == NextAction.SEND && response.status() / 100 == 4 && hasStripeErrorType(body)) {
+            if (code.equals("approval_required")) {
+                return AWAITS_APPROVAL;
+            }
+            if (code.equals("action_blocked")) {
+                return new Declined(code, ReviewReason.FIX_AND_RESEND, StripeDeclines.isReplayed(response));
+            }
+        }
         String seller = send.seller();
         if (seller != null && deniesAccessToSeller(response, body)) {
             return sellerDisconnected(seller);
@@ -260,10 +273,10 @@ final class StripeResponses {
     private static final class StripeDeclines {
         private static final Set<String> REJECTING_TYPES = Set.of("invalid_request_error", "card_error");
 
-        // Error codes that leave open whether the refund was made: another request is working on the payment, or Stripe
-        // does not know how this request ended.
-        private static final Pattern UNKNOWN_OUTCOME_CODES =
-                Pattern.compile("idempotency_.*|.*timeout|processing_error");
+        // Error codes that leave open whether the refund was made: another request is working on the payment or has
+        // made the refund, or Stripe does not know how this request ended.
+        private static final Pattern UNKNOWN_OUTCOME_CODES = Pattern.compile(
+                "idempotency_.*|.*timeout|processing_error|resource_already_exists|return_intent_already_processed");
 
         // Our code for a destination charge whose seller lacks the money to give the transfer back.
         private static final String SELLER_BALANCE_CODE = "seller_balance_insufficient";
@@ -274,7 +287,8 @@ final class StripeResponses {
         // setting would fail them all.
         private static final Pattern FIXABLE_REJECTION_CODES = Pattern.compile(
                 "resource_missing|livemode_mismatch|testmode_charges_only|secret_key_required|tls_version_unsupported"
-                        + "|.*api_key_expired|account_.*|platform_.*|parameters?_.*|payment_method_not_available");
+                        + "|.*api_key_expired|account_.*|platform_.*|parameters?_.*|payment_method_not_available"
+                        + "|capability_not_active|email_invalid");
 
         private static final Set<String> NOT_CAPTURED_CODES = Set.of(
                 "charge_not_captured",
@@ -288,6 +302,7 @@ final class StripeResponses {
                 "partial_refund_declined",
                 "amount_too_small",
                 "expired_card",
+                "expired_payment_method",
                 "card_declined",
                 "no_application_fee");
 
@@ -341,9 +356,12 @@ final class StripeResponses {
                     || lowerCaseMessage(body).contains("idempoten")) {
                 return Optional.empty();
             }
-            boolean replayed = "true".equals(response.headers().get("idempotent-replayed"));
             ReviewReason review = response.status() == 404 ? ReviewReason.FIX_AND_RESEND : reviewReason(code, body);
-            return Optional.of(review == null ? new Declined(code) : new Declined(code, review, replayed));
+            return Optional.of(review == null ? new Declined(code) : new Declined(code, review, isReplayed(response)));
+        }
+
+        static boolean isReplayed(Replied response) {
+            return "true".equals(response.headers().get("idempotent-replayed"));
         }
 
         private static @Nullable ReviewReason reviewReason(String code, StripeBody body) {

@@ -135,7 +135,8 @@ final class StripeWebhooks implements WebhookReader {
                 return new WebhookMessage.Hinted(hint);
             }
             // These move money between a platform and its seller, and accompany refunds that have their own events.
-            if (type.startsWith("application_fee.") || type.startsWith("transfer.")) {
+            // Top-ups and the disputes of cards that the merchant has issued concern no customer's payment.
+            if (type.matches("(application_fee|transfer|topup|issuing_dispute)\\..+")) {
                 return new WebhookMessage.Ignored();
             }
             if (!aboutRefund) {

@@ -169,6 +169,8 @@ class StripeResponsesTest {
         "400, invalid_request_error, idempotency_key_in_use",
         "400, invalid_request_error, lock_timeout",
         "402, card_error, processing_error",
+        "400, invalid_request_error, return_intent_already_processed",
+        "500, api_error, approval_required",
         "400, api_error, ''",
         "404, a_proxy, resource_missing",
         "409, idempotency_error, idempotency_key_in_use",
@@ -275,6 +277,8 @@ class StripeResponsesTest {
         "400, message, pi_1 does not have a successful charge to refund., payment_not_completed, NOT_CAPTURED",
         "404, code, resource_missing, resource_missing, FIX_AND_RESEND",
         "400, code, parameter_unknown, parameter_unknown, FIX_AND_RESEND",
+        "400, code, capability_not_active, capability_not_active, FIX_AND_RESEND",
+        "402, code, expired_payment_method, expired_payment_method,",
         "400, code, a_new_code, a_new_code, DECLINE_UNCLEAR",
         "400, message_code, a_new_code, a_new_code, DECLINE_UNCLEAR",
         "400, message, A new sentence., declined_without_code, DECLINE_UNCLEAR",
@@ -299,5 +303,14 @@ class StripeResponsesTest {
     void refund_that_failed_because_of_dispute_is_flagged_for_review() {
         assertThat(lookedUp(200, StripeSends.failed("charge_for_pending_refund_disputed")))
                 .hasFieldOrPropertyWithValue("reviewReason", ReviewReason.PAYMENT_DISPUTED);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {400, 402, 403})
+    void refund_that_awaits_approval_at_stripe_may_still_be_paid_unlike_a_blocked_one(int status) {
+        assertThat(sent(status, error("invalid_request_error", "action_blocked", "")))
+                .isInstanceOf(Declined.class);
+        assertThat(sent(status, error("invalid_request_error", "approval_required", "")))
+                .isEqualTo(new ProviderOutcome.Pending(null, "approval_required"));
     }
 }

@@ -262,6 +262,8 @@ class StripeWebhooksTest {
                 "charge.succeeded",
                 "application_fee.refund.updated",
                 "transfer.reversed",
+                "topup.reversed",
+                "issuing_dispute.created",
                 "v1.payout.paid",
                 "v2.core.event_destination.ping"
             })
