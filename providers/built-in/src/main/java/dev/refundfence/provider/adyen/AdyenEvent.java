@@ -55,6 +55,8 @@ record AdyenEvent(Json item) {
                 success.equals("false")
                         ? new Ignored()
                         : customerNotChargedMessage(failedCaptureEventType(), null, true);
+            // Adyen has taken the payment back from the merchant, because the customer's bank never paid it.
+            case "SETTLED_REVERSED" -> isSuccess ? customerNotChargedMessage(code, null, true) : unreadable();
             case "CAPTURE" -> isSuccess ? capturedMessage() : new Ignored();
             case "AUTHORISATION" ->
                 success.equals("false") ? customerNotChargedMessage(code, null, false) : new Ignored();
@@ -80,13 +82,14 @@ record AdyenEvent(Json item) {
     }
 
     /**
-     * The status of the item's dispute; null unless the event code is a known stage of one. Adyen's field {@code disputeStatus} is more
+     * The status of the item's dispute; null unless the event is a known stage of a chargeback. Adyen's field {@code disputeStatus} is more
      * exact than the code, and overrides it unless the code means a loss.
      */
     private Dispute.@Nullable Status disputeStatus(String code) {
         Dispute.Status statusByCode = switch (code) {
             case "NOTIFICATION_OF_CHARGEBACK",
                     "CHARGEBACK",
+                    "DISPUTE_OPENED_WITH_CHARGEBACK",
                     "PREARBITRATION_OPEN",
                     "PREARBITRATION_ACCEPTED",
                     "PREARBITRATION_DECLINED",
@@ -102,10 +105,15 @@ record AdyenEvent(Json item) {
                     "DISPUTE_DEFENSE_PERIOD_ENDED" -> Dispute.Status.LOST;
             default -> null;
         };
+        String status = item.string("additionalData", "disputeStatus");
+        // The period for answering a request for information can end too, and that takes no money.
+        if (code.equals("DISPUTE_DEFENSE_PERIOD_ENDED") && !status.matches("Lost|Accepted|")) {
+            return null;
+        }
         if (statusByCode == null || statusByCode == Dispute.Status.LOST) {
             return statusByCode;
         }
-        return switch (item.string("additionalData", "disputeStatus")) {
+        return switch (status) {
             case "Lost", "Accepted" -> Dispute.Status.LOST;
             case "Pending" -> Dispute.Status.OPEN;
             case "Won" -> Dispute.Status.WON;

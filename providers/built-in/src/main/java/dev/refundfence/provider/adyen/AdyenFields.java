@@ -31,12 +31,25 @@ final class AdyenFields {
             entry("marketplaceSellerId", TEXT),
             entry("productUrl", TEXT),
             entry("receiverEmail", TEXT),
+            entry("returnShippingCompany", TEXT),
+            entry("returnTrackingNumber", TEXT),
+            entry("returnTrackingUri", TEXT),
+            entry("riskCategory", TEXT),
+            entry("shippingCompany", TEXT),
+            entry("shippingMethod", TEXT),
             entry("size", TEXT),
             entry("sku", TEXT),
+            entry("trackingNumber", TEXT),
+            entry("trackingUri", TEXT),
             entry("upc", TEXT));
 
-    static final RefundFields DECLARED = RefundFields.of(
-            Map.of("lineItems", new RefundFields.ListOf(LINE_ITEM, 200), "store", new RefundFields.Text(256)));
+    static final RefundFields DECLARED = RefundFields.of(Map.of(
+            "lineItems",
+            new RefundFields.ListOf(LINE_ITEM, 200),
+            "store",
+            new RefundFields.Text(256),
+            "capturePspReference",
+            new RefundFields.Text(16)));
 
     private AdyenFields() {}
 }

@@ -152,6 +152,9 @@ class AdyenTest {
         "ISSUER_RESPONSE_TIMEFRAME_EXPIRED, true, dispute WON",
         "SECOND_CHARGEBACK, true, dispute LOST",
         "DISPUTE_DEFENSE_PERIOD_ENDED, true, dispute LOST",
+        "DISPUTE_OPENED_WITH_CHARGEBACK, true, dispute OPEN",
+        "INFORMATION_SUPPLIED, true, ignored",
+        "SETTLED_REVERSED, true, uncollected",
         "PREARBITRATION_OPEN, true, dispute OPEN",
         "SCHEME_ARBITRATION, true, dispute OPEN",
         "REVERSAL, true, refund UNKNOWN",
@@ -190,6 +193,8 @@ class AdyenTest {
         "CHARGEBACK, Accepted, LOST",
         "CHARGEBACK, Undefended, OPEN",
         "PREARBITRATION_ISSUER_WITHDRAWN, Won, WON",
+        "DISPUTE_DEFENSE_PERIOD_ENDED, Accepted, LOST",
+        "DISPUTE_DEFENSE_PERIOD_ENDED, Expired,",
         "SECOND_CHARGEBACK, Won, LOST"
     })
     void explicit_dispute_status_in_a_webhook_takes_precedence_over_the_event_type(
@@ -197,7 +202,7 @@ class AdyenTest {
         String event =
                 item("", code, "true").replace("\"hmacSignature", "\"disputeStatus\":\"" + word + "\",\"hmacSignature");
 
-        assertThat(((WebhookMessage.Disputed) hear(event).getFirst()).dispute().status())
+        assertThat(hear(event).getFirst() instanceof WebhookMessage.Disputed(Dispute dispute) ? dispute.status() : null)
                 .isEqualTo(status);
     }
 
