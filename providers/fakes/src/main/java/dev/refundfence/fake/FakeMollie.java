@@ -13,8 +13,7 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * A fake of Mollie. It forgets an idempotency key after an hour, and rejects a second refund of the same amount within
- * that hour. Its response to a new refund says {@code pending}, even if the refund is paid at once. A dispute's status is
- * {@code received} or {@code reversed}.
+ * that hour. Its response to a new refund says {@code pending}, even if the refund is paid at once. A dispute is a card's chargeback, and its status is {@code received} or {@code reversed}.
  */
 public final class FakeMollie extends FakeProvider {
 

@@ -201,9 +201,8 @@ final class MollieGateway extends HttpGateway {
             if (wasChargedBack || payment.has("_links", "chargebacks") || query.key() == null) {
                 fetchChargebacksInto(path, disputes);
                 long listed = disputes.stream()
-                        .filter(dispute -> dispute.status() == Dispute.Status.LOST)
-                        .mapToLong(dispute -> Objects.requireNonNullElse(dispute.amount(), captured)
-                                .minor())
+                        .filter(dispute -> dispute.status() != Dispute.Status.WON)
+                        .mapToLong(dispute -> dispute.countedMinor(captured))
                         .sum();
                 requireReadable(listed >= chargedBack, "amountChargedBack");
             }
@@ -236,7 +235,7 @@ final class MollieGateway extends HttpGateway {
             read = new PaymentRead.Described(
                     captured,
                     null,
-                    false,
+                    disputes.stream().anyMatch(dispute -> dispute.status() == Dispute.Status.OPEN),
                     verdict,
                     verdict == RefundCoverage.UNEXPLAINED ? total : null,
                     PaymentRead.Split.NONE,

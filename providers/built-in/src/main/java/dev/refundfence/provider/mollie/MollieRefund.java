@@ -8,6 +8,7 @@ import dev.refundfence.provider.ParsedRefund;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ReportedRefund.Status;
 import dev.refundfence.provider.ReviewReason;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -35,6 +36,9 @@ record MollieRefund(ParsedRefund parsed, @Nullable Instant createdAt, String evi
     static final Pattern ID_PATTERN = Pattern.compile("re_[A-Za-z0-9_]{1,250}");
 
     static final Pattern PAYMENT_ID = Pattern.compile("tr_[A-Za-z0-9_]{1,250}");
+
+    /** Mollie never reports that a chargeback is lost for good, so we assume it after this long. */
+    private static final Duration MAX_CONTEST_TIME = Duration.ofDays(120);
 
     /** Parses Mollie's refund object; null unless it has a valid refund id, a valid payment id and an exact amount. */
     static @Nullable MollieRefund parse(Json json) {
@@ -125,7 +129,7 @@ record MollieRefund(ParsedRefund parsed, @Nullable Instant createdAt, String evi
         return json.object(field).money("value", "currency");
     }
 
-    /** Parses a chargeback; null if it is unreadable. Mollie has no open state: it counts as LOST until reversed, then as WON. */
+    /** Parses a chargeback; null if it is unreadable. */
     static @Nullable Dispute parseChargeback(Json json, @Nullable Instant reportedAt) {
         Money amount = amount(json, "amount");
         return json.string("id").matches("chb_[A-Za-z0-9_]{1,250}")
@@ -133,10 +137,20 @@ record MollieRefund(ParsedRefund parsed, @Nullable Instant createdAt, String evi
                 ? new Dispute(
                         json.string("id"),
                         List.of(json.string("paymentId")),
-                        json.time("reversedAt") == null ? Dispute.Status.LOST : Dispute.Status.WON,
+                        chargebackStatus(json),
                         amount == null || amount.minor() == 0 ? null : amount,
                         reportedAt)
                 : null;
+    }
+
+    /** Only a direct debit's chargeback has a {@code reason}, and the merchant can contest any other. */
+    private static Dispute.Status chargebackStatus(Json chargeback) {
+        if (chargeback.time("reversedAt") != null) {
+            return Dispute.Status.WON;
+        }
+        Instant createdAt = chargeback.time("createdAt");
+        boolean isTooOld = createdAt != null && createdAt.plus(MAX_CONTEST_TIME).isBefore(Instant.now());
+        return chargeback.has("reason") || isTooOld ? Dispute.Status.LOST : Dispute.Status.OPEN;
     }
 
     ProviderEvent toEvent() {

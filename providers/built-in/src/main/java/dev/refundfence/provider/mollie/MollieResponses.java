@@ -29,6 +29,7 @@ final class MollieResponses {
     /** Mollie rejects a second refund of one amount and payment for this long, even under another idempotency key. */
     private static final Duration EQUAL_REFUND_BLOCKED_FOR = Duration.ofHours(1);
 
+    private static final Pattern ABOUT_KEY = Pattern.compile("(?i)idempoten|\\bkey\\b");
     private static final Pattern DUPLICATE_MESSAGE = Pattern.compile("(?i)duplicate refund");
     private static final Pattern CHARGED_BACK = Pattern.compile("(?i)charged back|chargeback");
     private static final Pattern REFUNDED_OR_CHARGED_BACK =
@@ -54,23 +55,26 @@ final class MollieResponses {
                                     response,
                                     null)
                             : lookupResult(send, response);
-                case 404, 422 ->
-                    errorResult(
-                            new Declined(
-                                    response.status() == 404 ? "payment_not_found" : "declined_without_code",
-                                    reviewReason(response.status(), detail),
-                                    "true".equals(response.headers().get("idempotent-replayed"))),
-                            response,
-                            REFUNDED_OR_CHARGED_BACK.matcher(detail).find()
-                                    ? new PaymentHint(List.of(send.providerPaymentId()), null)
-                                    : null);
+                // A 400 about the idempotency key means that an earlier request has used it.
+                case 400, 403, 404, 422 ->
+                    response.status() == 400 && ABOUT_KEY.matcher(detail).find()
+                            ? lookupResult(send, response)
+                            : errorResult(
+                                    new Declined(
+                                            response.status() == 404 ? "payment_not_found" : "declined_without_code",
+                                            reviewReason(response.status(), detail),
+                                            "true".equals(response.headers().get("idempotent-replayed"))),
+                                    response,
+                                    REFUNDED_OR_CHARGED_BACK.matcher(detail).find()
+                                            ? new PaymentHint(List.of(send.providerPaymentId()), null)
+                                            : null);
                 default -> lookupResult(send, response);
             };
         });
     }
 
     private static ReviewReason reviewReason(int status, String detail) {
-        if (status == 404) {
+        if (status == 403 || status == 404) {
             return ReviewReason.FIX_AND_RESEND;
         }
         if (CHARGED_BACK.matcher(detail).find()) {

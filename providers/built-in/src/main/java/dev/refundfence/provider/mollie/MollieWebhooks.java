@@ -90,7 +90,7 @@ final class MollieWebhooks implements WebhookReader {
             if (MollieRefund.ID_PATTERN.matcher(named).matches()) {
                 return new Authentic(ProviderEvent.changed(id, named));
             }
-        } else if (type.startsWith("chargeback.") || type.startsWith("dispute.")) {
+        } else if (type.startsWith("chargeback.")) {
             Dispute chargeback = MollieRefund.parseChargeback(entity, event.time("createdAt"));
             if (chargeback != null) {
                 return new WebhookMessage.Disputed(chargeback);
@@ -98,6 +98,9 @@ final class MollieWebhooks implements WebhookReader {
         } else if (type.matches("payment\\.(paid|failed|canceled|expired)")
                 && MollieRefund.PAYMENT_ID.matcher(named).matches()) {
             return new WebhookMessage.CaptureChanged(List.of(named));
+        } else if (type.startsWith("capture.")
+                && MollieRefund.PAYMENT_ID.matcher(entity.string("paymentId")).matches()) {
+            return new WebhookMessage.CaptureChanged(List.of(entity.string("paymentId")));
         } else if (!type.isEmpty()) {
             return WebhookMessage.ofUnhandledType(type, unreadable);
         }

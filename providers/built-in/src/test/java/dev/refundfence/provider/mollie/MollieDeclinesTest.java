@@ -33,20 +33,31 @@ class MollieDeclinesTest {
         "The specified amount cannot be refunded, DECLINE_UNCLEAR, false"
     })
     void decline_keeps_provider_message(String detail, ReviewReason review, boolean saysMoneyLeft) {
-        ProviderResult result = rejection(detail);
+        ProviderResult result = rejection(422, detail);
 
         assertThat(result.outcome()).isEqualTo(new Declined("declined_without_code", review, false));
         assertThat(result.response().reason()).isEqualTo(detail);
         assertThat(result.response().hint() != null).isEqualTo(saysMoneyLeft);
     }
 
-    @Test
-    void overlong_decline_message_is_truncated() {
-        assertThat(rejection("x".repeat(5_000)).response().reason()).hasSize(Response.MAX_REASON_LENGTH);
+    @ParameterizedTest
+    @CsvSource({
+        "400, The request is invalid, declined",
+        "403, Not allowed, declined",
+        "400, Idempotency key reused, unknown"
+    })
+    void refusal_is_a_decline_unless_it_is_about_the_key(int status, String detail, String outcome) {
+        assertThat(rejection(status, detail).outcome().word()).isEqualTo(outcome);
     }
 
-    private static ProviderResult rejection(String detail) {
-        String body = "{\"status\":422,\"title\":\"Unprocessable Entity\",\"detail\":\"" + detail + "\"}";
-        return MollieResponses.sendResult(SEND, new Replied(422, Map.of("content-type", "application/hal+json"), body));
+    @Test
+    void overlong_decline_message_is_truncated() {
+        assertThat(rejection(422, "x".repeat(5_000)).response().reason()).hasSize(Response.MAX_REASON_LENGTH);
+    }
+
+    private static ProviderResult rejection(int status, String detail) {
+        String body = "{\"status\":" + status + ",\"title\":\"Unprocessable Entity\",\"detail\":\"" + detail + "\"}";
+        return MollieResponses.sendResult(
+                SEND, new Replied(status, Map.of("content-type", "application/hal+json"), body));
     }
 }

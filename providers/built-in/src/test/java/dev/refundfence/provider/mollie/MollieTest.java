@@ -7,6 +7,7 @@ import dev.refundfence.core.Money;
 import dev.refundfence.fake.FakeMollie;
 import dev.refundfence.fake.FakeProvider;
 import dev.refundfence.provider.Dispute;
+import dev.refundfence.provider.Json;
 import dev.refundfence.provider.PaymentHint;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
@@ -28,6 +29,7 @@ import dev.refundfence.provider.testkit.RawServer;
 import dev.refundfence.provider.testkit.TestAccount;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -221,7 +223,7 @@ class MollieTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"received, LOST", "reversed, WON"})
+    @CsvSource({"received, OPEN", "reversed, WON"})
     void chargeback_is_detected_by_webhook_and_by_fetching_payment(String word, Dispute.Status status) {
         mollie.dispute("tr_1", word);
 
@@ -234,10 +236,22 @@ class MollieTest {
                         disputed -> assertThat(disputed.dispute().status()).isEqualTo(status));
     }
 
+    @ParameterizedTest
+    @CsvSource({"119, null, OPEN", "121, null, LOST", "0, {\"code\":\"MD06\"}, LOST"})
+    void chargeback_is_lost_once_it_cannot_be_contested(int days, String reason, Dispute.Status status) {
+        String chargeback = "{\"id\":\"chb_1\",\"paymentId\":\"tr_1\",\"createdAt\":\"%s\",\"reason\":%s}"
+                .formatted(Instant.now().minus(Duration.ofDays(days)), reason);
+
+        assertThat(MollieRefund.parseChargeback(Json.parse(chargeback), null).status())
+                .isEqualTo(status);
+    }
+
     @Test
     void distinguishes_relevant_webhooks_from_irrelevant_ones() {
         mollie.refundInDashboard("tr_1", 500);
 
+        assertThat(hear("{\"type\":\"capture.succeeded\",\"_embedded\":{\"entity\":{\"paymentId\":\"tr_1\"}}}"))
+                .isEqualTo(new WebhookMessage.CaptureChanged(List.of("tr_1")));
         assertThat(hear(mollie.events().getLast().replace("\"test\"", "\"live\"")))
                 .isInstanceOf(WebhookMessage.OfOtherAccount.class);
         assertThat(hear("{\"id\":\"e\",\"type\":\"payment-link.paid\",\"entityId\":\"pl_1\"}"))
