@@ -14,6 +14,7 @@ GRANT SELECT, INSERT, UPDATE ON `${schema}`.refund_attempts TO ${accounts};
 GRANT SELECT, INSERT ON `${schema}`.refund_transitions TO ${accounts};
 GRANT SELECT, INSERT, DELETE ON `${schema}`.metadata_index TO ${accounts};
 GRANT SELECT, INSERT ON `${schema}`.payment_aliases TO ${accounts};
+GRANT SELECT, INSERT ON `${schema}`.captures TO ${accounts};
 GRANT SELECT, INSERT, UPDATE (sha256, state, pause, note, line_count, checked_lines, accepted_lines, runner, runner_until,
     totals, needs_approval, digest, approved_by, started_at, on_trial, changed_by, changed_at, ended_at,
     unhandled_lines, check_retry_at, confirmed_warnings, source_line, needs_count, handled_until,

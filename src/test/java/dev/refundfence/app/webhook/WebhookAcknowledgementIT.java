@@ -243,6 +243,32 @@ class WebhookAcknowledgementIT {
                 .contains("The provider reports that this amount was never collected (CANCELLATION)");
     }
 
+    /** The shop registers 60.00 of an authorized 120.00. A repeated capture counts once. */
+    @ParameterizedTest
+    @CsvSource({
+        "6000, register CAPTURE CANCELLATION, 6000",
+        "6000, register EXPIRE CAPTURE, 6000",
+        "6000, CANCELLATION CAPTURE register, 6000",
+        "3000, register CAPTURE CAPTURE CANCELLATION, 0",
+        "6000, register CAPTURE CANCEL_OR_REFUND, 0"
+    })
+    void capture_shows_that_only_the_other_half_was_released(long captured, String steps, String refundable)
+            throws Exception {
+        String payment = ADYEN.paymentId(PAYMENTS.incrementAndGet());
+
+        for (String step : steps.split(" ", -1)) {
+            if (step.equals("register")) {
+                register(payment, 6_000);
+            } else {
+                post(
+                        "adyen",
+                        ADYEN.signedWebhook(event(payment, step, "true", step.equals("CAPTURE") ? captured : 6_000)));
+            }
+        }
+
+        assertThat(refundable(payment)).isEqualTo(refundable);
+    }
+
     @Test
     void captured_part_of_a_payment_stays_refundable_when_the_rest_expires() throws Exception {
         String payment = ADYEN.paymentId(PAYMENTS.incrementAndGet());

@@ -242,7 +242,7 @@ public final class Outflows {
         String id = event.providerPaymentId();
         String reference = Outflow.unexplainedReference(id, event.eventType());
         LockedPayment payment = PaymentLocks.lock(tx, new Payment.ProviderRef(origin.provider(), origin.account(), id));
-        if (payment != null && !isUncapturedRemainder(event.amount(), payment.row)) {
+        if (payment != null && !isUncapturedRemainder(tx, event.amount(), payment.row)) {
             recordUnexplainedOutflow(payment, origin, reference, null);
         } else if (payment == null && event.wasAuthorised()) {
             LockedOutflow orphan = LockedOutflow.lockOrAdd(tx, origin, OutflowKind.UNEXPLAINED, reference);
@@ -265,10 +265,10 @@ public final class Outflows {
      * Whether the event concerns only the uncaptured part of an authorization. For example, a caller authorizes 100.00, then captures and
      * registers 60.00. The event that releases the rest has an amount of 40.00 or 100.00, and must not block refunds of the 60.00.
      */
-    private static boolean isUncapturedRemainder(@Nullable Money uncollected, PaymentsRecord payment) {
+    private static boolean isUncapturedRemainder(Tx tx, @Nullable Money uncollected, PaymentsRecord payment) {
         return uncollected != null
                 && uncollected.currency().equals(payment.getCurrency())
-                && uncollected.minor() != payment.getCapturedMinor();
+                && (uncollected.minor() != payment.getCapturedMinor() || Captures.coverRegisteredAmount(tx, payment));
     }
 
     private static void recordUnexplainedOutflow(
@@ -308,7 +308,7 @@ public final class Outflows {
             LockedPayment locked = Objects.requireNonNull(PaymentLocks.lock(tx, at));
             PaymentsRecord payment = locked.row;
             boolean isUncollected = outflow.outflow().source() == ReportSource.UNCOLLECTED;
-            if (isUncollected && isUncapturedRemainder(outflow.outflow().amount(), payment)) {
+            if (isUncollected && isUncapturedRemainder(tx, outflow.outflow().amount(), payment)) {
                 continue;
             }
             outflow.setPayment(payment);

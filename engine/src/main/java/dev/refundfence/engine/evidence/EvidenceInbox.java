@@ -1,4 +1,5 @@
 package dev.refundfence.engine.evidence;
+import dev.refundfence.engine.books.Captures;
 
 import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
 import static dev.refundfence.engine.schema.Tables.PAYMENTS;
@@ -200,6 +201,14 @@ public final class EvidenceInbox {
             Outflows.recordUncollected(tx, origin.with(Origin.Grade.HINT), event);
             return true;
         });
+    }
+
+    public void storeCapture(Origin origin, WebhookMessage.Captured event) {
+        transactions.write(tx -> {
+            Captures.record(tx, origin.provider(), origin.account(), event);
+            return true;
+        });
+        wakeRefundsAwaitingCapture(origin, List.of(event.providerPaymentId()));
     }
 
     /** Undoes an earlier {@link WebhookMessage.Uncollected}, because the money was collected after all. Does nothing if none was stored. */

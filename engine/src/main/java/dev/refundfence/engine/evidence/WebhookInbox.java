@@ -20,6 +20,7 @@ import dev.refundfence.provider.WebhookMessage;
 import dev.refundfence.provider.WebhookMessage.Authentic;
 import dev.refundfence.provider.WebhookMessage.Batch;
 import dev.refundfence.provider.WebhookMessage.CaptureChanged;
+import dev.refundfence.provider.WebhookMessage.Captured;
 import dev.refundfence.provider.WebhookMessage.Collected;
 import dev.refundfence.provider.WebhookMessage.Disputed;
 import dev.refundfence.provider.WebhookMessage.Hinted;
@@ -148,6 +149,7 @@ public final class WebhookInbox {
                         inner);
             case Uncollected uncollected -> evidence.storeUncollected(origin, uncollected);
             case Collected collected -> evidence.reverseUncollected(origin, collected);
+            case Captured captured -> evidence.storeCapture(origin, captured);
             case CaptureChanged changed -> evidence.wakeRefundsAwaitingCapture(origin, changed.providerPaymentIds());
             case Ignored ignored
             when ignored.warning() != null ->
@@ -227,6 +229,7 @@ public final class WebhookInbox {
             case Hinted(PaymentHint hint) -> hint.providerPaymentIds();
             case Uncollected uncollected -> List.of(uncollected.providerPaymentId());
             case Collected collected -> List.of(collected.providerPaymentId());
+            case Captured captured -> List.of(captured.providerPaymentId());
             case CaptureChanged changed -> changed.providerPaymentIds();
             default -> List.of();
         };

@@ -17,7 +17,7 @@ public sealed interface WebhookMessage {
     default boolean isDispensable() {
         return this instanceof OfOtherAccount other
                 ? other.message().isDispensable()
-                : this instanceof Ignored || this instanceof CaptureChanged;
+                : this instanceof Ignored || this instanceof CaptureChanged || this instanceof Captured;
     }
 
     /**
@@ -82,6 +82,16 @@ public sealed interface WebhookMessage {
 
     /** An authentic webhook that revokes the earlier {@link Uncollected} with this payment id and event type: the customer did pay. */
     record Collected(String providerPaymentId, String eventType) implements WebhookMessage {}
+
+    /**
+     * An authentic webhook about one successful capture, from a provider whose API cannot show a payment. Once the captures add up to the
+     * registered amount, an {@link Uncollected} with an amount concerns only the rest of the authorisation.
+     *
+     * @param captureId at most 255 characters
+     * @param remainderEventTypes the event types of such {@link Uncollected} messages, which are revoked if they arrived first
+     */
+    record Captured(String providerPaymentId, String captureId, Money amount, List<String> remainderEventTypes)
+            implements WebhookMessage {}
 
     /**
      * An authentic webhook that reports that a payment was captured, or never will be. The webhook is not stored or trusted. It only wakes

@@ -34,6 +34,9 @@ record AdyenEvent(Json item) {
      */
     private static final String PAID_AFTER_FAILURE_SUFFIX = "again";
 
+    /** The events that release only what was not captured. */
+    private static final List<String> REMAINDER_EVENTS = List.of("CANCELLATION", "TECHNICAL_CANCEL", "EXPIRE");
+
     WebhookMessage message() {
         String code = item.string("eventCode");
         String success = item.scalar("success");
@@ -127,19 +130,21 @@ record AdyenEvent(Json item) {
         if (!isPspReference(payment)) {
             return new Ignored();
         }
-        return succeededOnRetry()
-                ? new WebhookMessage.Collected(payment, failedCaptureEventType())
+        if (succeededOnRetry()) {
+            return new WebhookMessage.Collected(payment, failedCaptureEventType());
+        }
+        Money amount = AdyenAmounts.fromWire(item);
+        return amount != null && isPspReference(item.string("pspReference"))
+                ? new WebhookMessage.Captured(payment, item.string("pspReference"), amount, REMAINDER_EVENTS)
                 : new WebhookMessage.CaptureChanged(List.of(payment));
     }
 
     private WebhookMessage cancelOrRefundMessage(String code) {
         return switch (item.string("additionalData", "modification.action")) {
             case "refund" -> refundMessage(Status.SUCCEEDED);
-            // A REVERSAL may have cancelled a refund instead of the payment, so operators must read it.
-            case "cancel" ->
-                code.equals("REVERSAL")
-                        ? unreadable()
-                        : customerNotChargedMessage(code, AdyenAmounts.fromWire(item), true);
+            // A REVERSAL may have cancelled a refund instead of the payment, so operators must read it. A
+            // CANCEL_OR_REFUND cancels the whole payment, so its amount does not matter.
+            case "cancel" -> code.equals("REVERSAL") ? unreadable() : customerNotChargedMessage(code, null, true);
             default -> refundMessage(Status.UNKNOWN);
         };
     }

@@ -169,6 +169,7 @@ class AdyenTest {
         "TECHNICAL_CANCEL, true, uncollected",
         "EXPIRE, true, uncollected",
         "OFFER_CLOSED, true, uncollected",
+        "CAPTURE, true, captured",
         "CAPTURE, false, ignored",
         "AUTHORISATION, false, uncollected",
         "AUTHORISATION, true, ignored"

@@ -118,6 +118,7 @@ final class Meanings {
             case WebhookMessage.Uncollected uncollected -> "never collected: " + uncollected.providerPaymentId();
             // It says nothing about a refund.
             case WebhookMessage.CaptureChanged changed -> IGNORED;
+            case WebhookMessage.Captured captured -> IGNORED;
             case WebhookMessage.OfSeller ofSeller -> IGNORED;
             // With a warning, its signature was not valid.
             case WebhookMessage.Ignored ignored when ignored.equals(new WebhookMessage.Ignored()) -> IGNORED;
