@@ -60,6 +60,20 @@ class RequestOutcomesIT {
         purchase.assertPaidOnce(paid);
     }
 
+    @ParameterizedTest
+    @CsvSource({"false, succeeded, 4000", "true, manual_review, 0"})
+    void paypal_order_id_is_resolved_unless_its_capture_is_another_payment(boolean isTaken, String state, long paid) {
+        Purchase capture = isTaken ? Purchase.at("paypal") : Purchase.unregisteredAt("paypal");
+        var order = new Purchase("paypal", "O" + capture.id());
+        assertThat(SHOP.register(order.id(), "paypal", order.id(), 10_000, "EUR").status()).isEqualTo(201);
+
+        order.ask("return", 4_000);
+
+        assertThat(order.awaitDecision("return", Duration.ofMinutes(1))).as(order.summary()).isEqualTo(state);
+        capture.assertPaidOnce(paid);
+        assertThat(SHOP.register(order.id(), "paypal", order.id(), 10_000, "EUR").status()).isEqualTo(200);
+    }
+
     @Test
     void declined_adyen_refund_is_retried_after_won_dispute() {
         Purchase purchase = heldAfterAdyensRejection();

@@ -123,4 +123,27 @@ public final class PaymentRegistry {
             PaymentReads.scheduleInBackground(target);
         }
     }
+
+    /**
+     * Registers a payment under its canonical ID instead, such as a PayPal capture's instead of its order's. Returns false, and changes
+     * nothing, if that ID is registered already or money is recorded under the old one. The caller must then correct the registration.
+     */
+    public static boolean adoptCanonicalId(Tx tx, Payment.ProviderRef registered, String canonicalId) {
+        LockedPayment locked = PaymentLocks.lock(tx, registered);
+        if (locked == null) {
+            // Another refund of the payment has just done this.
+            return true;
+        }
+        var canonical = new Payment.ProviderRef(registered.provider(), registered.account(), canonicalId);
+        CompleteBooks books = locked.allBooks();
+        if (!books.outflows().isEmpty()
+                || books.hasSendThatMayHavePaid()
+                || tx.fetchExists(PAYMENTS, PaymentTables.isPayment(PAYMENTS, canonical))) {
+            return false;
+        }
+        Payment was = PaymentTables.toPayment(locked.row);
+        replace(locked, new Payment(was.caller(), was.paymentId(), canonical, was.captured(), was.seller()));
+        Payments.addAlias(tx, canonical, registered.providerPaymentId());
+        return true;
+    }
 }

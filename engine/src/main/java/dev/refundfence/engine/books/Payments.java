@@ -133,10 +133,20 @@ public final class Payments implements KnownPayments {
 
     /** Stores another provider ID for the payment, so that a search for that ID finds the payment once it is registered. Idempotent. */
     public void addAlias(Payment.ProviderRef at, String alias) {
-        transactions.write(tx -> tx.insertInto(PAYMENT_ALIASES)
+        transactions.write(tx -> addAlias(tx, at, alias));
+    }
+
+    static int addAlias(Tx tx, Payment.ProviderRef at, String alias) {
+        return tx.insertInto(PAYMENT_ALIASES)
                 .set(new PaymentAliasesRecord(alias, at.provider(), at.account(), at.providerPaymentId()))
                 .onDuplicateKeyIgnore()
-                .execute());
+                .execute();
+    }
+
+    /** Whether this provider ID is known to be another ID of some payment. */
+    public boolean isAlias(String provider, String id) {
+        return transactions.read(tx ->
+                tx.fetchExists(PAYMENT_ALIASES, PAYMENT_ALIASES.ALIAS.eq(id), PAYMENT_ALIASES.PROVIDER.eq(provider)));
     }
 
     /**

@@ -1,11 +1,11 @@
 package dev.refundfence.engine.evidence;
-import dev.refundfence.engine.books.Captures;
 
 import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
 import static dev.refundfence.engine.schema.Tables.PAYMENTS;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.core.Sha256;
+import dev.refundfence.engine.books.Captures;
 import dev.refundfence.engine.books.DisputeReports;
 import dev.refundfence.engine.books.LockedOutflow;
 import dev.refundfence.engine.books.LockedPayment;
@@ -13,6 +13,7 @@ import dev.refundfence.engine.books.Origin;
 import dev.refundfence.engine.books.Outflows;
 import dev.refundfence.engine.books.Payment;
 import dev.refundfence.engine.books.PaymentLocks;
+import dev.refundfence.engine.books.PaymentRegistry;
 import dev.refundfence.engine.books.PaymentTables;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.refund.LockedRefund;
@@ -155,6 +156,12 @@ public final class EvidenceInbox {
                     .forEach(payment -> payment.setProviderLimit(limit));
             return true;
         });
+    }
+
+    /** See {@link PaymentRegistry#adoptCanonicalId}. */
+    public boolean adoptCanonicalId(PaymentQuery query, String canonicalId) {
+        var registered = new Payment.ProviderRef(query.provider(), query.account(), query.providerPaymentId());
+        return transactions.write(tx -> PaymentRegistry.adoptCanonicalId(tx, registered, canonicalId));
     }
 
     /** The provider's IDs of the payment's refunds that lower its balance, or that the provider has ever shown. Reads without a lock. */

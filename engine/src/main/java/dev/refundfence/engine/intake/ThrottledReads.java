@@ -88,7 +88,9 @@ public final class ThrottledReads {
         ValidPaymentRequest.ProviderRef ref = request.providerRef();
         boolean isNeeded =
                 resolver.requireGateway(ref).isOtherFormOfId(ref.providerPaymentId()) || request.captured() == null;
-        return isNeeded && canLookUp(ref.provider()) ? findWithinReadQuota(ref) : null;
+        return canLookUp(ref.provider()) && (isNeeded || payments.isAlias(ref.provider(), ref.providerPaymentId()))
+                ? findWithinReadQuota(ref)
+                : null;
     }
 
     /**

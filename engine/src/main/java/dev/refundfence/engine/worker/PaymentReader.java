@@ -29,7 +29,13 @@ public record PaymentReader(Providers providers, EvidenceInbox inbox) {
      * refunded total that exceeds the refunds that the provider lists. The other is a refund in our records that is missing from that list.
      */
     public PaymentRead readBeforePaying(PaymentQuery query) {
-        return storeWithDiscrepancies(fetch(query, List.of()));
+        Fetched fetched = fetch(query, List.of());
+        String canonicalId = fetched.result().canonicalId();
+        if (canonicalId != null && inbox.adoptCanonicalId(query, canonicalId)) {
+            return new PaymentRead.NoResponse(new NotSent(
+                    StopReason.STALLED, "the payment must be read again under its ID " + canonicalId, null));
+        }
+        return storeWithDiscrepancies(fetched);
     }
 
     public PaymentRead storeWithDiscrepancies(Fetched fetched) {

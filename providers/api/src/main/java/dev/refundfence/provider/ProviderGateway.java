@@ -257,23 +257,36 @@ public interface ProviderGateway {
      * The result of fetching a payment. If one of the requests got no response, the lists contain what the earlier requests returned.
      *
      * @param refunds the listed refunds, ours included
-     * @param disputes the open, lost and won disputes, but no inquiries, which take no money
+     * @param disputes the open, lost and won disputes, but no inquiries, unless they rule out the refund
      * @param refundedMinor the provider's own total of pending and paid refunds, in minor units; null if the provider does not report it.
      *     It excludes chargebacks and the uncaptured remainder of a partial capture. A total below the sum of {@code refunds} means that a
      *     refund was returned and the list does not show it
      * @param refundLimit the maximum total that the provider can refund, including earlier refunds; null if the provider states no limit.
      *     For example, the limit is 55.00 if 25.00 of an 80.00 payment was paid with a voucher that the provider cannot refund
+     * @param canonicalId if the payment was not found because it is registered under another of its IDs, the ID to use instead; otherwise
+     *     null. Only for IDs that {@link ProviderGateway#isOtherFormOfId} cannot tell apart
      */
     record PaymentResult(
             PaymentRead read,
             List<ProviderEvent> refunds,
             List<Dispute> disputes,
             @Nullable Long refundedMinor,
-            @Nullable Money refundLimit) {
+            @Nullable Money refundLimit,
+            @Nullable String canonicalId) {
 
         public PaymentResult {
             refunds = List.copyOf(refunds);
             disputes = List.copyOf(disputes);
+        }
+
+        /** A result for a payment that is registered under its canonical ID. */
+        public PaymentResult(
+                PaymentRead read,
+                List<ProviderEvent> refunds,
+                List<Dispute> disputes,
+                @Nullable Long refundedMinor,
+                @Nullable Money refundLimit) {
+            this(read, refunds, disputes, refundedMinor, refundLimit, null);
         }
 
         /** A result without a refund limit. */

@@ -134,10 +134,8 @@ final class PayPalGateway extends HttpGateway {
     @Override
     public FoundPayment findPayment(String id) throws PaymentReadException {
         HttpResult http = api.get(capturePath(id));
-        // An order's id has the form of a capture's, so only PayPal can tell which of the two this is.
-        HttpResult asOrder =
-                PayPalResponses.isMissingOrForbidden(http) ? api.get(PayPalPayment.ORDERS_PATH + id) : null;
-        if (asOrder == null || PayPalResponses.isMissingOrForbidden(asOrder)) {
+        HttpResult asOrder = PayPalPayment.fetchAsOrderIfMissing(api, id, http);
+        if (asOrder == null) {
             return PayPalPayment.parseFoundPayment(id, http);
         }
         String captureId = PayPalPayment.onlyCaptureOf(id, asOrder);

@@ -16,7 +16,9 @@ import dev.refundfence.provider.PaymentReadException;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderGateway.FoundPayment;
 import dev.refundfence.provider.ProviderGateway.PaymentResult;
+import dev.refundfence.provider.ProviderOutcome.NotSent;
 import dev.refundfence.provider.ReportedRefund.Status;
+import dev.refundfence.provider.StopReason;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -34,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class PayPalPayment {
 
-    static final String ORDERS_PATH = "/v2/checkout/orders/";
+    private static final String ORDERS_PATH = "/v2/checkout/orders/";
 
     /** Reading a payment with more disputes than this fails, because each dispute takes a request to PayPal. */
     private static final int MAX_DISPUTES = 5;
@@ -50,6 +52,7 @@ final class PayPalPayment {
     private final List<ProviderEvent> refunds = new ArrayList<>();
     private final List<Dispute> disputes = new ArrayList<>();
     private @Nullable PaymentHint refundedTotalHint;
+    private @Nullable String captureOfOrder;
 
     PayPalPayment(PayPalApi api, PaymentQuery query, Supplier<List<String>> knownRefundIds) {
         this.api = api;
@@ -60,11 +63,33 @@ final class PayPalPayment {
     PaymentResult read(String capturePath) {
         PaymentRead read;
         try {
-            read = assessCapture(fetch(capturePath, "capture"));
+            HttpResult http = api.get(capturePath);
+            HttpResult asOrder = fetchAsOrderIfMissing(api, query.providerPaymentId(), http);
+            read = asOrder == null ? assessCapture(parseOkBody(http, "capture")) : redirectToCapture(asOrder);
         } catch (PaymentReadException missing) {
             read = new PaymentRead.NoResponse(missing.notSent(), refundedTotalHint);
         }
-        return new PaymentResult(read, refunds, disputes);
+        return new PaymentResult(read, refunds, disputes, null, null, captureOfOrder);
+    }
+
+    /**
+     * An order's id has the form of a capture's, so only PayPal can tell which of the two this is. Null if the capture was found, or if
+     * there is no such order either.
+     */
+    static @Nullable HttpResult fetchAsOrderIfMissing(PayPalApi api, String id, HttpResult asCapture) {
+        HttpResult asOrder = PayPalResponses.isMissingOrForbidden(asCapture) ? api.get(ORDERS_PATH + id) : null;
+        return asOrder == null || PayPalResponses.isMissingOrForbidden(asOrder) ? null : asOrder;
+    }
+
+    private PaymentRead redirectToCapture(HttpResult order) throws PaymentReadException {
+        try {
+            captureOfOrder = onlyCaptureOf(query.providerPaymentId(), order);
+            String why = "provider_payment_id is a PayPal order, whose capture is " + captureOfOrder;
+            return new PaymentRead.NoResponse(new NotSent(StopReason.PAYMENT_NOT_FOUND, why, null));
+        } catch (IllegalArgumentException notOneCapture) {
+            return new PaymentRead.NoResponse(
+                    new NotSent(StopReason.PAYMENT_NOT_FOUND, String.valueOf(notOneCapture.getMessage()), null));
+        }
     }
 
     /** The path of the capture's order; null if it names none, as a subscription's capture does. */

@@ -124,7 +124,7 @@ final class PayPalResponses {
         return resource.equals("capture") && isMissingOrForbidden(response)
                 ? new NotSent(
                         StopReason.PAYMENT_NOT_FOUND,
-                        "PayPal cannot find the capture; the ID may be an order ID, or the credentials are for another application or mode (sandbox or live)",
+                        "PayPal cannot find the capture; the ID is wrong, or the credentials are for another application or mode (sandbox or live)",
                         null)
                 : rejectionBeforeProcessing(response);
     }
