@@ -65,13 +65,35 @@ class RequestOutcomesIT {
     void paypal_order_id_is_resolved_unless_its_capture_is_another_payment(boolean isTaken, String state, long paid) {
         Purchase capture = isTaken ? Purchase.at("paypal") : Purchase.unregisteredAt("paypal");
         var order = new Purchase("paypal", "O" + capture.id());
-        assertThat(SHOP.register(order.id(), "paypal", order.id(), 10_000, "EUR").status()).isEqualTo(201);
+        assertThat(SHOP.register(order.id(), "paypal", order.id(), 10_000, "EUR")
+                        .status())
+                .isEqualTo(201);
 
         order.ask("return", 4_000);
 
-        assertThat(order.awaitDecision("return", Duration.ofMinutes(1))).as(order.summary()).isEqualTo(state);
+        assertThat(order.awaitDecision("return", Duration.ofMinutes(1)))
+                .as(order.summary())
+                .isEqualTo(state);
         capture.assertPaidOnce(paid);
-        assertThat(SHOP.register(order.id(), "paypal", order.id(), 10_000, "EUR").status()).isEqualTo(200);
+        assertThat(SHOP.register(order.id(), "paypal", order.id(), 10_000, "EUR")
+                        .status())
+                .isEqualTo(200);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"paypal, INQUIRY, RESOLVED_SELLER_FAVOUR", "mollie, received, reversed"})
+    void refund_waits_for_a_case_that_the_shop_can_still_win(String provider, String open, String won) {
+        Purchase purchase = Purchase.at(provider);
+        purchase.reportDispute(open);
+        purchase.ask("return", 3_000);
+        awaitHold(purchase);
+
+        purchase.reportDispute(won);
+
+        assertThat(purchase.awaitDecision("return", Duration.ofMinutes(1)))
+                .as(purchase.summary())
+                .isEqualTo("succeeded");
+        purchase.assertPaidOnce(3_000);
     }
 
     @Test

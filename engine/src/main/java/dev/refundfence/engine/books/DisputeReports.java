@@ -202,7 +202,10 @@ public final class DisputeReports {
                 && reports.stream()
                         .anyMatch(other -> (hasStatus(other, Status.OPEN)
                                         && reportedOrReceivedAt(other).equals(reportedOrReceivedAt(result)))
-                                || (won != null && other.getAmountMinor() != null && won < other.getAmountMinor()));
+                                || (won != null
+                                        && other.getAmountMinor() != null
+                                        && Objects.equals(other.getCurrency(), result.getCurrency())
+                                        && won < other.getAmountMinor()));
     }
 
     private static boolean isNewer(DisputeReportsRecord report, DisputeReportsRecord than) {

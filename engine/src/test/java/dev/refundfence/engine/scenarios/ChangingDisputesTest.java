@@ -55,6 +55,17 @@ class ChangingDisputesTest extends ReadablePayment {
         assertThat(books.balance().externalMinor()).isZero();
     }
 
+    @ParameterizedTest
+    @CsvSource({"EUR, true", "USD, false"})
+    void win_of_less_than_was_disputed_is_checked_only_in_the_same_currency(String currency, boolean isChecked) {
+        List<String> payment = List.of(provider.name);
+        books.inbox.store(
+                books.source(), new Dispute("dp", payment, Dispute.Status.OPEN, new Money(3_300, currency), START));
+        books.inbox.store(books.source(), new Dispute("dp", payment, Dispute.Status.WON, THIRTY, START.plusSeconds(1)));
+
+        assertThat(books.lookUp()).isEqualTo(isChecked);
+    }
+
     @Test
     void open_dispute_is_polled_until_it_closes() {
         long job = books.accept(3_000);
