@@ -94,6 +94,23 @@ class DeclineReasonsIT {
     }
 
     @Test
+    void refund_that_awaits_approval_at_stripe_needs_review_and_may_still_be_paid() {
+        PaymentScene scene = PaymentScene.at(SHOP, "stripe", "approval", 8_000);
+        SharedStack.STRIPE.rejectNext(scene.id(), "\"code\":\"approval_required\"");
+        scene.ask();
+
+        assertThat(scene.awaitDecision()).isEqualTo("manual_review outcome_unknown");
+        assertThat(scene.page(desk))
+                .contains("holds the request for approval")
+                .doesNotContain(TRANSFER, "paid nothing");
+
+        // The reviewer at Stripe has rejected the request.
+        scene.backdateCalls("2 HOUR");
+        OPERATORS.approve(OPERATORS.propose(CALLER, scene.name(), "confirm_nothing_moved", ""), "release 80.00 EUR");
+        SHOP.awaitState(scene.name(), "failed");
+    }
+
+    @Test
     void wrong_adyen_payment_id_can_be_corrected_only_after_refund_has_failed() {
         PaymentScene scene = rejectedByAdyen("capture-reference", "Transaction not found");
         String right = scene.fake().paymentId(7_199);

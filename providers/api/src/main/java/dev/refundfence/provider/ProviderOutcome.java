@@ -66,6 +66,9 @@ public sealed interface ProviderOutcome {
      */
     record Pending(@Nullable String providerRefundId, String reason, boolean awaitsFunds) implements ProviderOutcome {
 
+        /** The provider holds the request, and creates the refund by itself if somebody approves it in the provider's dashboard. */
+        public static final Pending AWAITS_APPROVAL = new Pending(null, "approval_required");
+
         /** A pending refund that is not held up by a low balance. */
         public Pending(@Nullable String providerRefundId, String reason) {
             this(providerRefundId, reason, false);

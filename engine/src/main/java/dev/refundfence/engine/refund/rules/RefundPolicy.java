@@ -120,6 +120,13 @@ public final class RefundPolicy {
     }
 
     private Decision onPending(Pending pending) {
+        // No lookup shows such a request, or that it was rejected.
+        if (pending.equals(Pending.AWAITS_APPROVAL)) {
+            return review(
+                    ReviewReason.OUTCOME_UNKNOWN,
+                    "the provider holds the request for approval, and pays it once it is approved;"
+                            + " approve or reject it in the provider's dashboard first");
+        }
         // Example: somebody cancels our pending refund of 50.00 in the dashboard, and the provider deletes it. A lookup
         // with a wrong API key would find nothing either, so we neither fail the refund nor send it again.
         if (AbsenceCheck.hasVanished(facts, contract)) {

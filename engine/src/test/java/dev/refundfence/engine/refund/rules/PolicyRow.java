@@ -47,6 +47,13 @@ enum PolicyRow {
             provider no longer finds the refund        | send 0 pending, lookup 100 not_found, lookup 400 not_found | pending | usual | 401 | review outcome_unknown
             provider no longer finds the queued refund | send 0 pending, lookup 100 not_found, lookup 400 not_found | queued | usual | 401 | review outcome_unknown
             """),
+    AWAITS_APPROVAL(
+            "Pending",
+            "The provider holds the request for approval in its own dashboard, and may still pay it.",
+            "review outcome_unknown",
+            """
+            request awaits approval at the provider | send 0 pending | awaits_approval | usual | 1 | review outcome_unknown
+            """),
     QUEUED(
             "Pending",
             "The provider has queued the refund until you add funds. We keep polling its status with no time limit.",

@@ -118,6 +118,7 @@ class RefundPolicyTest {
             case "reversal" -> new Declined("transfer_already_reversed", ReviewReason.REVERSAL_DECLINED, false);
             case "unclear" -> new Declined("new_code", ReviewReason.DECLINE_UNCLEAR, false);
             case "queued" -> new Pending("re_1", "queued", true);
+            case "awaits_approval" -> Pending.AWAITS_APPROVAL;
             case "failed_low" -> new Failed("re_1", "low", ReviewReason.INSUFFICIENT_BALANCE);
             case "declined" -> new Declined("card_closed");
             case "not_sent" -> new NotSent("connect_refused");

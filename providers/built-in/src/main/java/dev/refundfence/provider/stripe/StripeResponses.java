@@ -53,10 +53,6 @@ final class StripeResponses {
             "authentication_error",
             "rate_limit_error");
 
-    // Stripe creates the refund by itself once a reviewer approves (https://docs.stripe.com/account/approvals). So the
-    // refund must neither count as unpaid nor be sent again.
-    private static final ProviderOutcome AWAITS_APPROVAL = new ProviderOutcome.Pending(null, "approval_required");
-
     private static final String LISTED_STATUS = "listed";
 
     private final SendRequest send;
@@ -190,7 +186,8 @@ final class StripeResponses {
         // Stripe does not document the status of these errors, and a 403 would otherwise pause the whole account.
         if (action == NextAction.SEND && response.status() / 100 == 4 && hasStripeErrorType(body)) {
             if (code.equals("approval_required")) {
-                return AWAITS_APPROVAL;
+                // https://docs.stripe.com/account/approvals
+                return ProviderOutcome.Pending.AWAITS_APPROVAL;
             }
             if (code.equals("action_blocked")) {
                 return new Declined(code, ReviewReason.FIX_AND_RESEND, StripeDeclines.isReplayed(response));
