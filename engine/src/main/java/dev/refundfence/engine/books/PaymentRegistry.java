@@ -7,6 +7,7 @@ import dev.refundfence.engine.books.Payments.StoredPayment;
 import dev.refundfence.engine.books.rules.CompleteBooks;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.db.DatabaseClock;
+import dev.refundfence.engine.db.OperatorActions;
 import dev.refundfence.engine.db.Tx;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import dev.refundfence.sql.DuplicateKeyException;
@@ -75,6 +76,7 @@ public final class PaymentRegistry {
             }
             row.setDisputeOpen(false);
             row.setProviderLimitMinor(null);
+            row.setRegisteredProviderId(null);
         }
         if (moves || !Objects.equals(payment.seller(), row.getSeller())) {
             row.setIdCorrectedAt(DatabaseClock.read(tx));
@@ -143,7 +145,16 @@ public final class PaymentRegistry {
         }
         Payment was = PaymentTables.toPayment(locked.row);
         replace(locked, new Payment(was.caller(), was.paymentId(), canonical, was.captured(), was.seller()));
+        locked.row.setRegisteredProviderId(registered.providerPaymentId());
         Payments.addAlias(tx, canonical, registered.providerPaymentId());
+        OperatorActions.record(
+                tx,
+                new OperatorActions.Action(
+                        "provider " + registered.provider(),
+                        OperatorActions.Kind.CORRECT_PAYMENT,
+                        new OperatorActions.ActionTarget(was.caller().value(), null, was.paymentId(), was.captured()),
+                        "was " + registered.providerPaymentId() + ", which is another ID of " + canonicalId,
+                        null));
         return true;
     }
 }

@@ -27,7 +27,7 @@ public final class OperatorActions {
         CANCEL_REFUND,
         /** An operator dismissed a rejected request, which cancels its key. The detail is the rejection's code. */
         DISMISS_REQUEST,
-        /** A caller corrected a payment's registration. The log names that caller in place of an operator. */
+        /** A caller corrected a payment's registration, or its provider did. The log names either in place of an operator. */
         CORRECT_PAYMENT,
         /** An operator found a payment at its provider, and registered it for a caller. */
         REGISTER_PAYMENT,

@@ -68,7 +68,8 @@ public final class Holds {
                 row.getPaymentId(),
                 row.getProvider(),
                 row.getProviderAccount(),
-                payment.getProviderPaymentId(),
+                // A PayPal order and its capture are one payment, so an approval of the first covers the second.
+                Objects.requireNonNullElse(payment.getRegisteredProviderId(), payment.getProviderPaymentId()),
                 payment.getSeller() == null ? "" : payment.getSeller(),
                 row.getAmountMinor().toString(),
                 row.getCurrency(),
