@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A provider's reason for a rejection is shown, and nobody pays in another way while it leaves the debt in doubt. */
 @EndToEndTest
@@ -93,21 +94,32 @@ class DeclineReasonsIT {
         assertThat(scene.page(desk)).contains(TRANSFER);
     }
 
-    @Test
-    void refund_that_awaits_approval_at_stripe_needs_review_and_may_still_be_paid() {
-        PaymentScene scene = PaymentScene.at(SHOP, "stripe", "approval", 8_000);
-        SharedStack.STRIPE.rejectNext(scene.id(), "\"code\":\"approval_required\"");
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void refund_that_awaits_approval_at_stripe_needs_review_and_may_still_be_paid(boolean isApproved) {
+        PaymentScene scene = PaymentScene.at(SHOP, "stripe", "approval-" + isApproved, 8_000);
+        SharedStack.STRIPE.holdNextForApproval(scene.id());
         scene.ask();
 
-        assertThat(scene.awaitDecision()).isEqualTo("manual_review outcome_unknown");
+        assertThat(scene.awaitDecision()).isEqualTo("manual_review provider_approval");
         assertThat(scene.page(desk))
-                .contains("holds the request for approval")
+                .contains("only after the request was rejected or has expired")
                 .doesNotContain(TRANSFER, "paid nothing");
+        assertThat(SHOP.client()
+                        .post("/v1/refunds/" + scene.name() + "/cancel", null, "")
+                        .status())
+                .isEqualTo(409);
 
-        // The reviewer at Stripe has rejected the request.
-        scene.backdateCalls("2 HOUR");
-        OPERATORS.approve(OPERATORS.propose(CALLER, scene.name(), "confirm_nothing_moved", ""), "release 80.00 EUR");
-        SHOP.awaitState(scene.name(), "failed");
+        if (isApproved) {
+            SharedStack.STRIPE.approveHeldRequest(scene.id());
+            scene.tell("refund.created");
+        } else {
+            scene.backdateCalls("2 HOUR");
+            OPERATORS.approve(
+                    OPERATORS.propose(CALLER, scene.name(), "confirm_nothing_moved", ""), "release 80.00 EUR");
+        }
+        SHOP.awaitState(scene.name(), isApproved ? "succeeded" : "failed");
+        assertThat(scene.moved()).hasSize(isApproved ? 1 : 0);
     }
 
     @Test

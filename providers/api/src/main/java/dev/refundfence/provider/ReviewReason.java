@@ -10,6 +10,9 @@ import java.util.Locale;
 public enum ReviewReason implements LowerCaseEnum {
     /** The provider accepted the refund, but did not complete it within {@code pending-for}. Contact the provider. */
     PENDING_TOO_LONG,
+
+    /** The provider holds the request until somebody approves it in the provider's dashboard, and then pays it. Approve or reject it there. */
+    PROVIDER_APPROVAL,
     /**
      * The provider may have paid the refund, and we cannot find out automatically. Check the provider's dashboard, and record what
      * happened.

@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +28,8 @@ public final class FakeStripe extends FakeProvider {
     /** The seller to which every destination charge is transferred. */
     public static final String DESTINATION = "acct_seller";
 
+    private static final String APPROVAL_REQUIRED = "\"code\":\"approval_required\"";
+
     private static final String API_KEY = "sk_test_fake";
     private static final String WEBHOOK_SECRET = "whsec_" + "s".repeat(32);
     private static final String CONNECT_WEBHOOK_SECRET = "whsec_" + "c".repeat(32);
@@ -37,6 +40,7 @@ public final class FakeStripe extends FakeProvider {
 
     private final Map<String, Long> applicationFees = new HashMap<>();
     private final Map<String, Long> amountsLeftOutOfTotal = new HashMap<>();
+    private final Map<String, RefundRequest> heldRequestByPayment = new HashMap<>();
     private final Map<String, String> nextRejectionByPayment = new HashMap<>();
     private final Map<String, String> lastingRejectionByPayment = new HashMap<>();
     private final Map<String, String> refundReasonByPayment = new HashMap<>();
@@ -230,6 +234,16 @@ public final class FakeStripe extends FakeProvider {
         nextRejectionByPayment.put(payment, errorFields);
     }
 
+    /** An approval rule holds the next refund request for this payment, until {@link #approveHeldRequest}. */
+    public synchronized void holdNextForApproval(String payment) {
+        rejectNext(payment, APPROVAL_REQUIRED);
+    }
+
+    /** A reviewer approves the request, and Stripe makes the refund without another one. */
+    public synchronized void approveHeldRequest(String payment) {
+        refundOrReject(Objects.requireNonNull(heldRequestByPayment.remove(payment)));
+    }
+
     /** Like {@link #rejectNext}, but for every refund request of this payment from now on. */
     public synchronized void rejectAlways(String payment, String errorFields) {
         lastingRejectionByPayment.put(payment, errorFields);
@@ -298,6 +312,9 @@ public final class FakeStripe extends FakeProvider {
     Response refundOrReject(RefundRequest send) {
         String rejection =
                 lastingRejectionByPayment.getOrDefault(send.payment(), nextRejectionByPayment.remove(send.payment()));
+        if (APPROVAL_REQUIRED.equals(rejection)) {
+            heldRequestByPayment.put(send.payment(), send);
+        }
         if (rejection != null) {
             return error(400, "invalid_request_error", rejection);
         }

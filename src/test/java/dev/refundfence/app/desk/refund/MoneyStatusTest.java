@@ -76,7 +76,7 @@ class MoneyStatusTest {
         SampleRefund partly = failed("card_closed").withOtherMoney(OutflowKind.DISPUTE, 1499);
 
         assertThat(failed("card_closed").summary().nextStep()).contains("create a new refund");
-        assertThat(lost.summary().where()).contains("your bank charged back the whole payment");
+        assertThat(lost.summary().where()).contains("your bank or payment service charged back the whole payment");
         assertThat(lost.summary().nextStep()).contains("No action is needed");
         assertThat(partly.summary().nextStep()).contains("Do not refund anything more");
     }

@@ -46,7 +46,7 @@ class DecisionPagesTest {
         desk.dispute(refund, Dispute.Status.OPEN);
 
         assertThat(ann.open(desk.page("refund", refund)).text())
-                .contains("This payment is disputed. The customer’s bank may have credited", "Create a new refund")
+                .contains("This payment is disputed. The customer may have received the money", "Create a new refund")
                 .doesNotContain("do not have the money", "may be closed", TRANSFER);
         Page form = ann.open(desk.page("refund", refund));
         assertThat(form.offered()).isEmpty();

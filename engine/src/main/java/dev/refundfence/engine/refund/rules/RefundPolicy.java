@@ -123,9 +123,8 @@ public final class RefundPolicy {
         // No lookup shows such a request, or that it was rejected.
         if (pending.equals(Pending.AWAITS_APPROVAL)) {
             return review(
-                    ReviewReason.OUTCOME_UNKNOWN,
-                    "the provider holds the request for approval, and pays it once it is approved;"
-                            + " approve or reject it in the provider's dashboard first");
+                    ReviewReason.PROVIDER_APPROVAL,
+                    "the provider holds the request for approval, and pays it once it is approved");
         }
         // Example: somebody cancels our pending refund of 50.00 in the dashboard, and the provider deletes it. A lookup
         // with a wrong API key would find nothing either, so we neither fail the refund nor send it again.

@@ -21,7 +21,8 @@ public final class Answers {
     /** For example, {@code possible_duplicate} asks what the other money was for, so the answers are {@code already_paid} and {@code both_owed}. */
     public static List<Resolution> to(ReviewReason reason) {
         return switch (reason) {
-            case PENDING_TOO_LONG -> List.of(LOOK_UP_AGAIN, CONFIRM_SUCCEEDED, CONFIRM_NOTHING_MOVED);
+            case PENDING_TOO_LONG, PROVIDER_APPROVAL ->
+                List.of(LOOK_UP_AGAIN, CONFIRM_SUCCEEDED, CONFIRM_NOTHING_MOVED);
             case OUTCOME_UNKNOWN, DATA_LOSS -> List.of(SEND_AGAIN, CONFIRM_SUCCEEDED, CONFIRM_NOTHING_MOVED);
             case AMOUNT_MISMATCH -> List.of(CONFIRM_SUCCEEDED);
             case PAYMENT_DISPUTED,

@@ -50,9 +50,9 @@ enum PolicyRow {
     AWAITS_APPROVAL(
             "Pending",
             "The provider holds the request for approval in its own dashboard, and may still pay it.",
-            "review outcome_unknown",
+            "review provider_approval",
             """
-            request awaits approval at the provider | send 0 pending | awaits_approval | usual | 1 | review outcome_unknown
+            request awaits approval at the provider | send 0 pending | awaits_approval | usual | 1 | review provider_approval
             """),
     QUEUED(
             "Pending",
