@@ -36,7 +36,7 @@ class DisputeClosingIT {
     @Test
     void operators_can_close_a_dispute_whose_final_webhook_never_arrived() {
         Purchase purchase = chargedBack();
-        purchase.fake().dispute(purchase.id(), "CHARGEBACK_REVERSED");
+        purchase.fake().dispute(purchase.id(), "ISSUER_RESPONSE_TIMEFRAME_EXPIRED");
         assertThat(providersPage()).doesNotContain(purchase.id());
         purchase.rows().age(Duration.ofDays(90));
         assertThat(providersPage()).contains("open dispute with no update for 60 days", purchase.id());

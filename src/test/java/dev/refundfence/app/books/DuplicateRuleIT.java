@@ -171,7 +171,7 @@ class DuplicateRuleIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"stripe, needs_response, won", "adyen, CHARGEBACK, CHARGEBACK_REVERSED"})
+    @CsvSource({"stripe, needs_response, won", "adyen, CHARGEBACK, ISSUER_RESPONSE_TIMEFRAME_EXPIRED"})
     void operator_can_cancel_refund_waiting_for_dispute_to_end(String provider, String open, String won) {
         Purchase purchase = Purchase.at(provider);
         purchase.reportDispute(open);

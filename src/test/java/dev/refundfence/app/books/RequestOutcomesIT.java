@@ -80,8 +80,36 @@ class RequestOutcomesIT {
                 .isEqualTo(200);
     }
 
+    @Test
+    void approval_still_counts_after_a_paypal_order_id_is_resolved() {
+        Purchase capture = Purchase.unregisteredAt("paypal");
+        capture.fake().capture(capture.id(), 10_000, "CHF");
+        var order = new Purchase("paypal", "O" + capture.id());
+        SHOP.register(order.id(), "paypal", order.id(), 10_000, "CHF");
+        SHOP.refund(order.key("return"), order.id(), 6_000, "CHF");
+
+        assertThat(OPERATORS
+                        .approveAsShown("/refunds/" + Purchase.CALLER + "/" + order.key("return"))
+                        .status())
+                .isEqualTo(200);
+
+        assertThat(order.awaitDecision("return", Duration.ofMinutes(1))).isEqualTo("succeeded");
+        capture.assertPaidOnce(6_000);
+        assertThat(TestSql.owner(SharedStack.STACK)
+                        .sql(
+                                "SELECT operator FROM operator_actions WHERE action = 'correct_payment' AND payment_id = ?")
+                        .param(order.id())
+                        .query(String.class)
+                        .list())
+                .containsExactly("provider paypal");
+    }
+
     @ParameterizedTest
-    @CsvSource({"paypal, INQUIRY, RESOLVED_SELLER_FAVOUR", "mollie, received, reversed"})
+    @CsvSource({
+        "paypal, INQUIRY, RESOLVED_SELLER_FAVOUR",
+        "paypal, APPEALABLE, RESOLVED_SELLER_FAVOUR",
+        "mollie, received, reversed"
+    })
     void refund_waits_for_a_case_that_the_shop_can_still_win(String provider, String open, String won) {
         Purchase purchase = Purchase.at(provider);
         purchase.reportDispute(open);
@@ -100,7 +128,7 @@ class RequestOutcomesIT {
     void declined_adyen_refund_is_retried_after_won_dispute() {
         Purchase purchase = heldAfterAdyensRejection();
 
-        purchase.reportDispute("CHARGEBACK_REVERSED");
+        purchase.reportDispute("ISSUER_RESPONSE_TIMEFRAME_EXPIRED");
 
         purchase.await("the second send", () -> purchase.paid() > 0);
         purchase.deliverLastEvent();

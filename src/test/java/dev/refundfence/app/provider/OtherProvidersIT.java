@@ -182,7 +182,7 @@ class OtherProvidersIT {
         Scene partly = Scene.at("adyen", "partly");
         partly.tell(adyen.signedEventJson("PARTLY", partly.id, "ShopECOM", "", "4000", "EUR", "CHARGEBACK", "true"));
         partly.tell(aMinuteLater(adyen.signedEventJson(
-                "PARTLY", partly.id, "ShopECOM", "", "1000", "EUR", "CHARGEBACK_REVERSED", "true")));
+                "PARTLY", partly.id, "ShopECOM", "", "1000", "EUR", "ISSUER_RESPONSE_TIMEFRAME_EXPIRED", "true")));
 
         List.of(early, partly).forEach(OtherProvidersIT::awaitCaseOfTheRead);
     }

@@ -105,7 +105,7 @@ final class AdyenApi implements Api {
         return switch (shown.status()) {
             case PENDING -> reopened ? "PREARBITRATION_OPEN" : "CHARGEBACK";
             case PAID -> reopened ? "SECOND_CHARGEBACK" : "DISPUTE_DEFENSE_PERIOD_ENDED";
-            case FAILED -> reopened ? "PREARBITRATION_WON" : "CHARGEBACK_REVERSED";
+            case FAILED -> reopened ? "PREARBITRATION_WON" : "ISSUER_RESPONSE_TIMEFRAME_EXPIRED";
         };
     }
 

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Mollie's API and its signed webhooks. */
+/** Mollie's API and its signed webhooks. Its chargebacks are those of direct debits, which cannot be contested. */
 final class MollieApi implements Api {
 
     private static final String WEBHOOK_SECRET = "the simulator's webhook secret";
@@ -145,7 +145,8 @@ final class MollieApi implements Api {
             case FAILED -> "failed";
         };
         String details = payout.way == Way.DISPUTE
-                ? "\"reversedAt\":" + (shown.status() == Status.FAILED ? "\"" + payout.madeAt + "\"" : "null")
+                ? "\"reason\":{\"code\":\"MD06\"},\"reversedAt\":"
+                        + (shown.status() == Status.FAILED ? "\"" + payout.madeAt + "\"" : "null")
                 : "\"status\":\"%s\",\"metadata\":%s"
                         .formatted(
                                 status,

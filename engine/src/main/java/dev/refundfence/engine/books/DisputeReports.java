@@ -171,6 +171,20 @@ public final class DisputeReports {
         return report.getAmountMinor() == null ? null : new Money(report.getAmountMinor(), report.getCurrency());
     }
 
+    /**
+     * The amount of the {@code deciding} report, in the payment's currency if another of the dispute's reports has it. For example, a
+     * dispute of 30.00 EUR is lost with 33.00 USD. That is a loss of 30.00 EUR, and not of the whole payment.
+     */
+    static @Nullable Money amountIn(
+            String currency, DisputeReportsRecord deciding, List<DisputeReportsRecord> reports) {
+        boolean isConverted =
+                deciding.getCurrency() != null && !deciding.getCurrency().equals(currency);
+        return amount(reports.stream()
+                .filter(report -> isConverted && currency.equals(report.getCurrency()))
+                .max(Comparator.comparing(DisputeReportsRecord::getAmountMinor))
+                .orElse(deciding));
+    }
+
     /** OPEN if the dispute's OPEN report is newer than its WON and LOST reports; otherwise the status of the {@link #decidingReport}. */
     static Status currentStatus(List<DisputeReportsRecord> reports) {
         DisputeReportsRecord open = find(reports, Status.OPEN);

@@ -266,9 +266,12 @@ public final class Outflows {
      * registers 60.00. The event that releases the rest has an amount of 40.00 or 100.00, and must not block refunds of the 60.00.
      */
     private static boolean isUncapturedRemainder(Tx tx, @Nullable Money uncollected, PaymentsRecord payment) {
-        return uncollected != null
-                && uncollected.currency().equals(payment.getCurrency())
-                && (uncollected.minor() != payment.getCapturedMinor() || Captures.coverRegisteredAmount(tx, payment));
+        if (uncollected == null) {
+            return false;
+        }
+        boolean isOtherAmount = uncollected.currency().equals(payment.getCurrency())
+                && uncollected.minor() != payment.getCapturedMinor();
+        return isOtherAmount || Captures.coverRegisteredAmount(tx, payment);
     }
 
     private static void recordUnexplainedOutflow(

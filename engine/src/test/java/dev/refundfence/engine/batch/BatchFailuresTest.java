@@ -54,6 +54,17 @@ class BatchFailuresTest {
     }
 
     @Test
+    void batch_pauses_when_its_sends_get_an_unknown_refusal() {
+        long id = shop.approved(tickets(11));
+
+        send(1, 6, line -> new ProviderOutcome.Declined("new_code", ReviewReason.DECLINE_UNCLEAR, false));
+
+        assertThat(shop.batch(id))
+                .extracting(Batch::pause, Batch::note)
+                .containsExactly(BatchPauseReason.MANY_FAILURES, "decline_unclear");
+    }
+
+    @Test
     void batch_waits_up_to_five_minutes_for_first_refunds_to_finish() {
         long id = shop.approved(tickets(11));
         send(1, 10, RECEIVED);

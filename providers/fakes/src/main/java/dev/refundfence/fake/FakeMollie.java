@@ -4,16 +4,20 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
  * A fake of Mollie. It forgets an idempotency key after an hour, and rejects a second refund of the same amount within
- * that hour. Its response to a new refund says {@code pending}, even if the refund is paid at once. A dispute is a card's chargeback, and its status is {@code received} or {@code reversed}.
+ * that hour. Its response to a new refund says {@code pending}, even if the refund is paid at once. A dispute's status is
+ * {@code received} or {@code reversed}. It can be contested, unless the payment was {@linkplain #payByDirectDebit a direct debit}.
  */
 public final class FakeMollie extends FakeProvider {
 
@@ -22,6 +26,8 @@ public final class FakeMollie extends FakeProvider {
     private static final Duration KEY_AND_DUPLICATE_WINDOW = Duration.ofHours(1);
 
     private final Map<String, Long> voucherAmounts = new HashMap<>();
+    private final Set<String> directDebits = new HashSet<>();
+    private final Map<String, Instant> chargebackTimes = new HashMap<>();
 
     public FakeMollie() throws IOException {
         super(new StatusNames("refunded", List.of("failed", "canceled")), KEY_AND_DUPLICATE_WINDOW);
@@ -31,6 +37,11 @@ public final class FakeMollie extends FakeProvider {
     /** Marks this part of a captured payment, in minor units, as paid with a voucher, which Mollie cannot refund. */
     public synchronized void payWithVoucher(String payment, long minor) {
         voucherAmounts.put(payment, minor);
+    }
+
+    /** The chargeback of this payment will have a {@code reason}, as only those of direct debits do. */
+    public synchronized void payByDirectDebit(String payment) {
+        directDebits.add(payment);
     }
 
     @Override
@@ -240,10 +251,15 @@ public final class FakeMollie extends FakeProvider {
     }
 
     private String chargebackJson(Payment payment) {
-        return "{\"resource\":\"chargeback\",\"id\":\"chb_%1$s\",\"amount\":%2$s,\"paymentId\":\"%1$s\",\"reversedAt\":%3$s}"
-                .formatted(
+        return """
+            {"resource":"chargeback","id":"chb_%1$s","amount":%2$s,"paymentId":"%1$s","reason":%3$s,"createdAt":"%4$s","reversedAt":%5$s}\
+            """.formatted(
                         payment.id(),
                         amountJson(payment.captured(), payment),
+                        directDebits.contains(payment.id())
+                                ? "{\"code\":\"MD06\",\"description\":\"Disputed by the debtor\"}"
+                                : "null",
+                        chargebackTimes.computeIfAbsent(payment.id(), first -> now().truncatedTo(ChronoUnit.SECONDS)),
                         "reversed".equals(disputeStatusByPayment.get(payment.id())) ? "\"" + now() + "\"" : "null");
     }
 

@@ -25,8 +25,8 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * A fake of PayPal. Access tokens expire after nine hours, and idempotency keys after six hours. A refund request that repeats a key gets
- * that refund in its current status; one that repeats only an invoice id is rejected. A dispute's status is {@code INQUIRY}, {@code OPEN} or
- * its outcome code. During an inquiry, a partial refund is rejected.
+ * that refund in its current status; one that repeats only an invoice id is rejected. A dispute's status is {@code INQUIRY},
+ * {@code OPEN}, {@code APPEALABLE} (lost, but not for good) or its outcome code. During an inquiry, a partial refund is rejected.
  */
 public final class FakePayPal extends FakeProvider {
 
@@ -52,6 +52,7 @@ public final class FakePayPal extends FakeProvider {
     private final Set<String> subscriptionPayments = new HashSet<>();
     private final Map<String, String> firstCaptureByFurtherCapture = new HashMap<>();
     private final Map<String, List<String>> furtherCapturesByFirstCapture = new HashMap<>();
+    private final Map<String, String> refusalByPayment = new HashMap<>();
     private List<String> subscribedEventTypes = List.of("*");
 
     public FakePayPal() throws IOException {
@@ -126,6 +127,11 @@ public final class FakePayPal extends FakeProvider {
         subscriptionPayments.add(payment);
     }
 
+    /** From now on each refund of this payment is refused with status 422 and this error code. */
+    public synchronized void refuseRefunds(String payment, String issue) {
+        refusalByPayment.put(payment, issue);
+    }
+
     /** Sets the event types that the API lists for the merchant's webhook. The default is {@code *}, all types. */
     public synchronized void setSubscribedEventTypes(String... types) {
         subscribedEventTypes = List.of(types);
@@ -197,7 +203,7 @@ public final class FakePayPal extends FakeProvider {
                 || !send.references().getOrDefault("note_to_payer", "").matches(".{1,255}")) {
             return error(400, "INVALID_REQUEST", "The request is not well-formed.", "INVALID_STRING_LENGTH");
         }
-        String issue = null;
+        String issue = refusalByPayment.get(payment.id());
         if (findByInvoiceId(send).isPresent()) {
             issue = "DUPLICATE_INVOICE_ID";
         } else if (!send.currency().equals(payment.currency())) {
@@ -367,17 +373,20 @@ public final class FakePayPal extends FakeProvider {
     }
 
     private String disputeJson(Payment payment) {
-        String status = disputeStatusByPayment.get(payment.id());
+        String status = disputeStatusByPayment.getOrDefault(payment.id(), "OPEN");
         return """
             {"dispute_id":"PP-%1$s","disputed_transactions":[{"seller_transaction_id":"%1$s"}],"dispute_amount":%2$s,\
-            "dispute_life_cycle_stage":"%3$s","status":%4$s}\
+            "dispute_life_cycle_stage":"%3$s","status":%4$s,"links":[{"href":"%5$s","rel":"%6$s"}]}\
             """.formatted(
                         payment.id(),
                         amountJson(payment.captured(), payment),
-                        "INQUIRY".equals(status) ? "INQUIRY" : "CHARGEBACK",
-                        "INQUIRY".equals(status) || "OPEN".equals(status)
+                        status.equals("INQUIRY") ? "INQUIRY" : "CHARGEBACK",
+                        status.matches("INQUIRY|OPEN")
                                 ? "\"OPEN\""
-                                : "\"RESOLVED\",\"dispute_outcome\":{\"outcome_code\":\"" + status + "\"}");
+                                : "\"RESOLVED\",\"dispute_outcome\":{\"outcome_code\":\""
+                                        + (status.equals("APPEALABLE") ? "RESOLVED_BUYER_FAVOUR" : status) + "\"}",
+                        API_URL + "/v1/customer/disputes/PP-" + payment.id(),
+                        status.equals("APPEALABLE") ? "appeal" : "self");
     }
 
     private static String eventJson(int number, String type, String resource) {

@@ -93,15 +93,15 @@ record AdyenEvent(Json item) {
             case "NOTIFICATION_OF_CHARGEBACK",
                     "CHARGEBACK",
                     "DISPUTE_OPENED_WITH_CHARGEBACK",
+                    // The money is back, but the bank can still answer with a second chargeback.
+                    "CHARGEBACK_REVERSED",
                     "PREARBITRATION_OPEN",
                     "PREARBITRATION_ACCEPTED",
                     "PREARBITRATION_DECLINED",
                     "PREARBITRATION_ISSUER_WITHDRAWN",
                     "SCHEME_ARBITRATION" -> Dispute.Status.OPEN;
-            case "CHARGEBACK_REVERSED",
-                    "PREARBITRATION_WON",
-                    "SCHEME_ARBITRATION_WON",
-                    "ISSUER_RESPONSE_TIMEFRAME_EXPIRED" -> Dispute.Status.WON;
+            case "PREARBITRATION_WON", "SCHEME_ARBITRATION_WON", "ISSUER_RESPONSE_TIMEFRAME_EXPIRED" ->
+                Dispute.Status.WON;
             case "SECOND_CHARGEBACK",
                     "PREARBITRATION_LOST",
                     "SCHEME_ARBITRATION_LOST",

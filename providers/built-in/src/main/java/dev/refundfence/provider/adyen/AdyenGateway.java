@@ -164,12 +164,15 @@ final class AdyenGateway extends HttpGateway {
         if ((status == 401 || status == 403) && type.equals("security")) {
             return new NotSent(StopReason.CREDENTIALS_REJECTED);
         }
-        return (status == 400 || status == 422) && type.equals("validation")
-                ? new Declined(
-                        "error_" + code,
-                        FINAL_REJECTION_CODES.contains(code) ? null : ReviewReason.DECLINE_UNCLEAR,
-                        false)
-                : unknown;
+        // Adyen gives some errors in the account's setup the status 500.
+        if (type.equals("configuration")) {
+            return new Declined("error_" + code, ReviewReason.FIX_AND_RESEND, false);
+        }
+        if (!Set.of(400, 403, 404, 422).contains(status) || type.equals("internal")) {
+            return unknown;
+        }
+        boolean isFinal = type.equals("validation") && FINAL_REJECTION_CODES.contains(code);
+        return new Declined("error_" + code, isFinal ? null : ReviewReason.DECLINE_UNCLEAR, false);
     }
 
     /** The name of the first field that keeps this from being an accepted refund; empty if there is none. */

@@ -53,7 +53,7 @@ public final class AdyenProvider extends BuiltInProvider {
         String host = settings.baseUrl().getHost();
         if (!ACCOUNT_PATTERN.matcher(settings.account()).matches()) {
             errors.add("account must be the merchant account and its mode, for example ShopECOM/test or ShopECOM/live");
-        } else if (isLive(settings) ? host.equals(TEST_BASE_URL.getHost()) : host.endsWith("-live.adyenpayments.com")) {
+        } else if (isLive(settings) ? host.equals(TEST_BASE_URL.getHost()) : host.contains("-live")) {
             errors.add("base-url must match the account's mode: " + TEST_BASE_URL
                     + ", or https://PREFIX-checkout-live.adyenpayments.com/checkout with your live prefix");
         }

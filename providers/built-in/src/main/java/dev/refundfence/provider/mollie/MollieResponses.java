@@ -56,7 +56,7 @@ final class MollieResponses {
                                     null)
                             : lookupResult(send, response);
                 // A 400 about the idempotency key means that an earlier request has used it.
-                case 400, 403, 404, 422 ->
+                case 400, 403, 404, 405, 410, 415, 422 ->
                     response.status() == 400 && ABOUT_KEY.matcher(detail).find()
                             ? lookupResult(send, response)
                             : errorResult(

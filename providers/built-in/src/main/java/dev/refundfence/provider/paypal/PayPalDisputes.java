@@ -111,7 +111,8 @@ final class PayPalDisputes {
         return opened != null
                 && updated != null
                 && unmatchedRefunds.stream()
-                        .filter(refund -> Objects.equals(refund.parsed().amount(), amount)
+                        .filter(refund -> mayBeSameMoney(
+                                        Objects.requireNonNull(refund.parsed().amount()), amount)
                                 && (refund.parsed().providerKey() == null || isInquiry(dispute))
                                 && refund.createdAt() != null
                                 && !refund.createdAt().isBefore(opened)
@@ -119,6 +120,12 @@ final class PayPalDisputes {
                         .findFirst()
                         .map(unmatchedRefunds::remove)
                         .orElse(false);
+    }
+
+    /** A dispute may be in the buyer's currency, and we know no exchange rate. */
+    private static boolean mayBeSameMoney(Money refund, @Nullable Money disputed) {
+        return disputed != null
+                && (disputed.equals(refund) || !disputed.currency().equals(refund.currency()));
     }
 
     /** Returns WON, so that nothing is deducted from the refundable balance, but sets the flag that keeps refunds from being sent. */

@@ -30,7 +30,7 @@ final class PayPalIssues {
             new Row(
                     ReviewReason.FIX_AND_RESEND,
                     "PAYEE_(ACCOUNT_\\w+|NOT_CONSENTED)|INVALID_PAYEE_ACCOUNT|KYC_HOLD|REFUND_IS_RESTRICTED"
-                            + "|PERMISSION_(DENIED|NOT_GRANTED)|NOT_AUTHORIZED|INVALID_RESOURCE_ID|(INVALID_)?PLATFORM_FEE\\w+"
+                            + "|PERMISSION_(DENIED|NOT_GRANTED)|NOT_AUTHORIZED|INVALID_RESOURCE_ID|RESOURCE_NOT_FOUND|(INVALID_)?PLATFORM_FEE\\w+"
                             + "|MISSING_REQUIRED_PARAMETER|MALFORMED_REQUEST_JSON|INVALID_(PARAMETER|STRING|ARRAY)_\\w+"),
             // Limits and restrictions that PayPal can lift.
             new Row(

@@ -25,11 +25,13 @@ import org.jspecify.annotations.Nullable;
 /** Maps PayPal's responses to outcomes. {@link PayPalIssues} interprets their error codes. */
 final class PayPalResponses {
 
+    private static final Set<Integer> REFUSAL_STATUSES = Set.of(400, 403, 404, 405, 406, 415, 422);
+
     private PayPalResponses() {}
 
     static ProviderResult sendResult(SendRequest send, HttpResult http) {
-        if (http instanceof Replied response && Set.of(400, 403, 404, 422).contains(response.status())) {
-            List<String> issues = issueCodes(response);
+        if (http instanceof Replied response && REFUSAL_STATUSES.contains(response.status())) {
+            List<String> issues = refusalCodes(response);
             if (!issues.isEmpty() && issues.stream().noneMatch(PayPalIssues::mayBePaid)) {
                 // The refund fails only if every code is final.
                 List<Declined> declines =
@@ -168,6 +170,15 @@ final class PayPalResponses {
 
     private static boolean isSuccess(Replied response) {
         return response.status() == 200 || response.status() == 201;
+    }
+
+    /** An error without details has only its name, such as {@code NOT_AUTHORIZED}. A proxy's error has no such name. */
+    private static List<String> refusalCodes(Replied response) {
+        List<String> issues = issueCodes(response);
+        String name = Json.parse(response.body()).string("name");
+        return issues.isEmpty() && name.matches("[A-Z]{1,30}(_[A-Z]{1,30}){1,8}")
+                ? List.of(Truncate.code(name))
+                : issues;
     }
 
     private static List<String> issueCodes(Replied response) {

@@ -9,6 +9,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The settings without which no result could be trusted, or the check could move real money. */
 class AdyenSettingsTest {
@@ -31,6 +32,17 @@ class AdyenSettingsTest {
     })
     void test_account_needs_both_a_test_url_and_test_mode(String address, String mode, boolean isTest) {
         assertThat(adyen.isTest(settings(address, mode))).isEqualTo(isTest);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "a-checkout-live.adyenpayments.com",
+                "a-checkout-live-us.adyenpayments.com",
+                "checkout-live.adyen.com"
+            })
+    void test_account_rejects_a_live_host(String host) {
+        assertThat(adyen.validate(settings("https://" + host, "test"))).anyMatch(fault -> fault.startsWith("base-url"));
     }
 
     private ProviderSettings settings(String address, String mode) {

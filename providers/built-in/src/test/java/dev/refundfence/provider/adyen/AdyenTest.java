@@ -88,8 +88,12 @@ class AdyenTest {
         "422, 906, validation, false, declined: error_906 fix_and_resend",
         "422, 999, validation, false, declined: error_999 decline_unclear",
         "401, 000, security, false, not sent: credentials_rejected",
-        "500, 905, configuration, false, unknown: http_500_905",
-        "422, 999, other, false, unknown: http_422_999"
+        "500, 905, configuration, false, declined: error_905 fix_and_resend",
+        "500, 905, configuration, true, unknown: http_500_905",
+        "500, 903, internal, false, unknown: http_500_903",
+        "422, 903, internal, false, unknown: http_422_903",
+        "422, 137, other, false, declined: error_137 decline_unclear",
+        "422, 999, other, false, declined: error_999 decline_unclear"
     })
     void maps_each_error_response_to_a_refund_outcome(
             int status, String code, String type, boolean isTransient, String expected) throws IOException {
@@ -147,8 +151,8 @@ class AdyenTest {
         "VOID_PENDING_REFUND, true, kept",
         "NOTIFICATION_OF_CHARGEBACK, true, dispute OPEN",
         "CHARGEBACK, true, dispute OPEN",
-        "CHARGEBACK_REVERSED, true, dispute WON",
-        "CHARGEBACK_REVERSED, false, kept",
+        "CHARGEBACK_REVERSED, true, dispute OPEN",
+        "PREARBITRATION_WON, false, kept",
         "ISSUER_RESPONSE_TIMEFRAME_EXPIRED, true, dispute WON",
         "SECOND_CHARGEBACK, true, dispute LOST",
         "DISPUTE_DEFENSE_PERIOD_ENDED, true, dispute LOST",

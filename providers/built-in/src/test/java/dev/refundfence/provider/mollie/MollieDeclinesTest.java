@@ -44,6 +44,7 @@ class MollieDeclinesTest {
     @CsvSource({
         "400, The request is invalid, declined",
         "403, Not allowed, declined",
+        "410, The profile was deleted, declined",
         "400, Idempotency key reused, unknown"
     })
     void refusal_is_a_decline_unless_it_is_about_the_key(int status, String detail, String outcome) {

@@ -223,8 +223,12 @@ class MollieTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"received, OPEN", "reversed, WON"})
-    void chargeback_is_detected_by_webhook_and_by_fetching_payment(String word, Dispute.Status status) {
+    @CsvSource({"false, received, OPEN", "true, received, LOST", "false, reversed, WON"})
+    void chargeback_is_detected_by_webhook_and_by_fetching_payment(
+            boolean isDebit, String word, Dispute.Status status) {
+        if (isDebit) {
+            mollie.payByDirectDebit("tr_1");
+        }
         mollie.dispute("tr_1", word);
 
         assertThat(account.readPayment(account.newSendRequest("tr_1", TEN)).disputes())

@@ -154,6 +154,22 @@ class PayPalTest {
         assertThat(result.response().reason()).contains(issues.split(" ", -1));
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "422, UNPROCESSABLE_ENTITY, declined",
+        "415, UNSUPPORTED_MEDIA_TYPE, declined",
+        "403, Forbidden, unknown",
+        "400, DUPLICATE_REQUEST_ID, unknown"
+    })
+    void error_without_details_is_judged_by_its_name(int status, String name, String outcome) {
+        String body = "{\"name\":\"" + name + "\",\"message\":\"Ask us.\"}";
+
+        ProviderResult result = PayPalResponses.sendResult(send, new Replied(status, Map.of(), body));
+
+        assertThat(result.outcome().word()).isEqualTo(outcome);
+        assertThat(result.response().reason()).isEqualTo("Ask us.");
+    }
+
     @Test
     void lookup_is_inconclusive_if_it_cannot_rule_out_that_our_refund_exists() {
         assertThat(lookUp()).isInstanceOf(NotFound.class);
@@ -217,7 +233,8 @@ class PayPalTest {
         "05, 20.00, EUR, self, WON",
         "15, 20.00, EUR, self, LOST",
         "05, 30.00, EUR, self, LOST",
-        "05, 20.00, USD, self, LOST",
+        "05, 22.00, USD, self, WON",
+        "15, 22.00, USD, self, LOST",
         "15, 20.00, EUR, appeal, OPEN"
     })
     void dispute_is_lost_unless_a_listed_refund_paid_it_or_it_can_be_appealed(

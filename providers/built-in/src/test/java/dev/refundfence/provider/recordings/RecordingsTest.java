@@ -517,10 +517,9 @@ class RecordingsTest {
                 + item.path("success").asText()) {
             case "REFUND true" -> Meanings.refund("SUCCEEDED", id, payment, amount);
             case "REFUNDED_REVERSED true" -> Meanings.refund("FAILED", id, payment, amount);
-            case "NOTIFICATION_OF_CHARGEBACK true", "CHARGEBACK true" ->
+            case "NOTIFICATION_OF_CHARGEBACK true", "CHARGEBACK true", "CHARGEBACK_REVERSED true" ->
                 payment + Meanings.dispute(isLost ? Dispute.Status.LOST : Dispute.Status.OPEN, amount);
-            case "CHARGEBACK_REVERSED true", "PREARBITRATION_WON true" ->
-                payment + Meanings.dispute(Dispute.Status.WON, amount);
+            case "PREARBITRATION_WON true" -> payment + Meanings.dispute(Dispute.Status.WON, amount);
             case "SECOND_CHARGEBACK true", "PREARBITRATION_LOST true" ->
                 payment + Meanings.dispute(Dispute.Status.LOST, amount);
             case "CANCELLATION true", "CAPTURE_FAILED true" -> "never collected: " + payment.getFirst();
