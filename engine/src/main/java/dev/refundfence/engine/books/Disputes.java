@@ -98,6 +98,8 @@ public final class Disputes {
         return dispute.status() == Status.LOST
                 && lost != null
                 && dispute.amount() != null
+                && (lost.getCurrency() == null
+                        || lost.getCurrency().equals(dispute.amount().currency()))
                 && !dispute.amount().equals(DisputeReports.amount(lost));
     }
 
@@ -315,7 +317,7 @@ public final class Disputes {
             return false;
         }
         Origin origin = locked.origin(ReportSource.EVENT, Origin.Grade.LATEST_PROOF, false);
-        Money amount = DisputeReports.amount(deciding);
+        Money amount = DisputeReports.amountIn(payment.getCurrency(), deciding, reports);
         LockedOutflow outflow = LockedOutflow.lockOrAdd(tx, origin, OutflowKind.DISPUTE, reference);
         Outflow was = outflow.outflow();
         Instant decidedAt =

@@ -67,6 +67,21 @@ class ChangingDisputesTest extends ReadablePayment {
     }
 
     @Test
+    void loss_in_another_currency_counts_with_the_amount_that_was_disputed() {
+        List<String> payment = List.of(provider.name);
+        books.inbox.store(books.source(), new Dispute("dp", payment, Dispute.Status.OPEN, THIRTY, START));
+
+        books.inbox.store(
+                books.source(),
+                new Dispute("dp", payment, Dispute.Status.LOST, new Money(3_300, "USD"), START.plusSeconds(2)));
+        books.inbox.store(
+                books.source(), new Dispute("dp", payment, Dispute.Status.LOST, THIRTY, START.plusSeconds(1)));
+
+        assertThat(books.balance().externalMinor()).isEqualTo(3_000);
+        assertThat(books.lookUp()).isFalse();
+    }
+
+    @Test
     void open_dispute_is_polled_until_it_closes() {
         long job = books.accept(3_000);
         disputes = List.of(dispute(Dispute.Status.OPEN));
