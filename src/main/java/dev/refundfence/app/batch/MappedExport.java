@@ -293,7 +293,7 @@ final class MappedExport {
                 .filter(cell -> HAS_WORD.matcher(cell).find() && !cell.matches("[\\w-]+"))
                 .toList();
         // With a letter first, so that a spreadsheet never takes it for a number.
-        return "h" + Sha256.hex(texts.toString()).substring(0, 8);
+        return texts.isEmpty() ? "" : "h" + Sha256.hex(texts.toString()).substring(0, 8);
     }
 
     /** The column that the keys are derived from. */

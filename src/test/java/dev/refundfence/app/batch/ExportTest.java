@@ -82,7 +82,7 @@ class ExportTest {
         byte[] file = ("id,Name,Note,Status\nch_1,Zo\u00eb," + "x".repeat(9_000) + ",Failed\n").getBytes(ISO_8859_1);
 
         assertThat(Exports.parse(file, ALL).getFirst().cells())
-                .containsExactly("", "stripe", "ch_1", "all", "", "Festival 2026", "2", "Failed", "h4f53cda1");
+                .containsExactly("", "stripe", "ch_1", "all", "", "Festival 2026", "2", "Failed", "");
         assertThatThrownBy(() -> Exports.parse(file, STRIPE + "&amount=20&currency=EUR&item_column=Name"))
                 .hasFieldOrPropertyWithValue("code", BatchProblem.FILE_UNREADABLE);
         assertThat(summary("id,Name\nch_1,Zo\ufffd\n").lines()).isOne();

@@ -32,6 +32,7 @@ import dev.refundfence.sql.TransactionResult;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -90,6 +91,8 @@ record BatchAcceptance(
         }
         NewerFiles newerFiles = transactions.read(tx -> NewerFiles.read(tx, batch, lines));
         List<WithdrawnLines.Line> allWithdrawn = readWithdrawn(lines);
+        Map<Integer, Integer> lookalikesByLine = transactions.read(tx -> UnidentifiedWithdrawals.countLookalikes(
+                tx, batch, lines.stream().map(CheckedLine::uploaded).toList()));
         for (CheckedLine line : lines) {
             List<WithdrawnLines.Line> withdrawn = allWithdrawn.stream()
                     .filter(other -> isSamePayment(other, line))
@@ -100,7 +103,8 @@ record BatchAcceptance(
             } else if (mayIncludeLineOfOtherFile(line, withdrawn)) {
                 step = reject(line, LineResult.OTHER_LINE_WITHDRAWN, WithdrawnLines.MESSAGE);
             } else if (WithdrawnLines.countPossibleRepeats(
-                            withdrawn, batch.getId(), line.checked().getRefundKey())
+                                    withdrawn, batch.getId(), line.checked().getRefundKey())
+                            + lookalikesByLine.getOrDefault(line.checked().getLine(), 0)
                     > Objects.requireNonNullElse(line.checked().getSeenWithdrawn(), 0)) {
                 step = reject(
                         line,

@@ -94,7 +94,7 @@ final class BatchCheck {
     private Map<String, List<Integer>> variantStartLinesByKey = Map.of();
     private Map<String, SuccessorKeys.Latest> latestByKey = Map.of();
     private final Set<String> paymentsComparedWithProvider = new HashSet<>();
-    private Set<Integer> linesLikeWithdrawnOnes = Set.of();
+    private Map<Integer, Integer> withdrawnLookalikesByLine = Map.of();
     private boolean needsApproval;
 
     BatchCheck(Transactions transactions, LineIntake intake, ProviderAccess providers, BatchesRecord batch) {
@@ -119,9 +119,7 @@ final class BatchCheck {
                         BatchLinesRecord::getLine,
                         line -> BatchRows.parseJson(line.getRequest(), BatchLine.Request.class)));
         latestByKey = findLatestKeys(requests.values());
-        if (batch.getCorrectsId() != null || batch.getSourceId() != null) {
-            linesLikeWithdrawnOnes = transactions.read(tx -> WithdrawnLines.findLookalikes(tx, batch, lines));
-        }
+        withdrawnLookalikesByLine = transactions.read(tx -> UnidentifiedWithdrawals.countLookalikes(tx, batch, lines));
         payments.load(
                 requests.values().stream()
                         .map(BatchLine.Request::paymentId)
@@ -526,8 +524,11 @@ final class BatchCheck {
         }
         Set<LineWarning> warnings = findWarnings(line, minor, payment);
         int withdrawn = WithdrawnLines.countPossibleRepeats(
-                payments.withdrawnLines(payment), batch.getId(), latest(line).key());
-        if (withdrawn > 0 || linesLikeWithdrawnOnes.contains(verdict.getLine())) {
+                        payments.withdrawnLines(payment),
+                        batch.getId(),
+                        latest(line).key())
+                + withdrawnLookalikesByLine.getOrDefault(verdict.getLine(), 0);
+        if (withdrawn > 0) {
             warnings.add(LineWarning.LINE_WITHDRAWN);
             verdict.setSeenWithdrawn(withdrawn);
         }

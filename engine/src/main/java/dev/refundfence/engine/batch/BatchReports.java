@@ -401,6 +401,11 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
         }
         if (outcome == LineResult.Outcome.WITHDRAWN) {
             message = "operation_key: the caller or an operator cancelled this key, so no batch can refund it";
+        } else if (outcome == LineResult.Outcome.CANCELLED
+                && batch.getStartedAt() == null
+                && batch.getReplacedBy() != null) {
+            code = LineResult.REPLACED;
+            message = Corrections.REPLACED_MESSAGE + batch.getReplacedBy();
         } else if (latest != null && refund != null && line.verdict() != LineVerdict.DUPLICATE) {
             message = explainRefund(line, Objects.requireNonNull(latest.lastRefund()));
         }

@@ -106,6 +106,22 @@ final class CorrectionComparison {
             }
         }
         lookalikesByBatch.values().forEach(groups -> groups.values().forEach(this::match));
+        transactions
+                .read(tx -> Corrections.readReplacedVersionsInInbox(tx, correction))
+                .forEach(this::matchLinesDroppedEarlier);
+    }
+
+    /** For example, the first correction lacks a line that had no key, and the second one has it. Its approver has already seen the drop. */
+    private void matchLinesDroppedEarlier(BatchesRecord replaced) {
+        Map<String, Lookalikes> byContent = findMissingLines(replaced, List.of(correction.getId()));
+        for (int after = 0; !byContent.isEmpty() && after < correction.getLineCount(); after += LINES_PER_CHUNK) {
+            List<BatchesRecord> earlier =
+                    Stream.concat(olderVersions.stream(), Stream.of(replaced)).toList();
+            matchChunk(correction, earlier, after, Map.of(replaced.getId(), byContent)).stream()
+                    .filter(match -> match.isLookalike() && match.sameKey() == null)
+                    .forEach(match -> addedLookalikes.add(match.line().line()));
+        }
+        byContent.values().forEach(this::match);
     }
 
     /** False while an older version is being checked, because its remaining lines would drop out unnoticed. */
@@ -172,6 +188,9 @@ final class CorrectionComparison {
     }
 
     private void drop(OlderLine line) {
+        if (olderVersions.stream().noneMatch(older -> older.getId() == line.batchId())) {
+            return;
+        }
         dropped.add(line);
         Money amount = line.line().amount();
         if (amount != null) {

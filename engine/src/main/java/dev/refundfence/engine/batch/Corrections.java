@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 final class Corrections {
 
     private static final int LINES_PER_STEP = 5_000;
-    private static final String REPLACED_MESSAGE =
+    static final String REPLACED_MESSAGE =
             "operation_key: a corrected file replaced this batch before the line was submitted; see batch ";
 
     private static final Condition IS_PENDING = DSL.and(
@@ -125,6 +125,15 @@ final class Corrections {
         return versions;
     }
 
+    /** The earlier versions that another correction has already replaced, and whose dropped lines may still be in the inbox. */
+    static List<BatchesRecord> readReplacedVersionsInInbox(Tx tx, BatchesRecord correction) {
+        return tx.selectFrom(BATCHES)
+                .where(BATCHES.ID.in(readEarlierIds(tx, correction)))
+                .and(BATCHES.REPLACED_BY.ne(correction.getId()))
+                .and(BATCHES.NEEDS_COUNT.isTrue())
+                .fetch();
+    }
+
     /** Whether the batch is a correction or was replaced by one, or checks the lines of such a batch again. */
     static boolean hasOtherVersions(Tx tx, BatchesRecord batch) {
         return batch.getCorrectsId() != null
@@ -180,13 +189,7 @@ final class Corrections {
             String note = "replaced by batch " + correction.getId();
             older.setNeedsCount(true);
             older.setReplacedBy(correction.getId());
-            comparison
-                    .fixedLines(older.getId())
-                    .forEach((line, fixedIn) -> tx.update(BATCH_VERDICTS)
-                            .set(BATCH_VERDICTS.FIXED_IN_BATCH, fixedIn.batchId())
-                            .set(BATCH_VERDICTS.FIXED_IN_LINE, fixedIn.line())
-                            .where(BATCH_VERDICTS.BATCH_ID.eq(older.getId()), BATCH_VERDICTS.LINE.eq(line))
-                            .execute());
+            storeFixedLines(tx, older, comparison);
             Instant unpaidUntil = comparison.lastUnpaidAt(older.getId());
             if (areDroppedLinesConfirmed && unpaidUntil != null) {
                 older.setHandledUntil(Collections.max(
@@ -210,6 +213,17 @@ final class Corrections {
                 older.update();
             }
         }
+        readReplacedVersionsInInbox(tx, correction).forEach(older -> storeFixedLines(tx, older, comparison));
+    }
+
+    private static void storeFixedLines(Tx tx, BatchesRecord older, CorrectionComparison comparison) {
+        comparison
+                .fixedLines(older.getId())
+                .forEach((line, fixedIn) -> tx.update(BATCH_VERDICTS)
+                        .set(BATCH_VERDICTS.FIXED_IN_BATCH, fixedIn.batchId())
+                        .set(BATCH_VERDICTS.FIXED_IN_LINE, fixedIn.line())
+                        .where(BATCH_VERDICTS.BATCH_ID.eq(older.getId()), BATCH_VERDICTS.LINE.eq(line))
+                        .execute());
     }
 
     /** Rejects some of the lines that still wait in a replaced batch. Returns whether the row was written. */

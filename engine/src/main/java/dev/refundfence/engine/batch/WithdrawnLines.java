@@ -1,13 +1,9 @@
 package dev.refundfence.engine.batch;
 
 import static dev.refundfence.engine.schema.Tables.BATCHES;
-import static dev.refundfence.engine.schema.Tables.BATCH_LINES;
 import static dev.refundfence.engine.schema.Tables.BATCH_VERDICTS;
 
 import dev.refundfence.engine.db.Tx;
-import dev.refundfence.engine.schema.tables.records.BatchLinesRecord;
-import dev.refundfence.engine.schema.tables.records.BatchesRecord;
-import dev.refundfence.engine.types.LineVerdict;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -16,7 +12,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jooq.Field;
 import org.jooq.Records;
 import org.jooq.impl.DSL;
@@ -94,29 +89,6 @@ final class WithdrawnLines {
                     return new Line(line.batchId(), line.paymentId(), key, isOriginal ? keysInFile : Set.of());
                 })
                 .toList();
-    }
-
-    /**
-     * The lines that name the same order or customer as a line of an earlier version, which was withdrawn before its payment was found. For
-     * example, a customer's ID is mistyped, she takes a voucher, and a clerk then corrects the ID. That changes an export's key too.
-     */
-    static Set<Integer> findLookalikes(Tx tx, BatchesRecord batch, List<BatchLinesRecord> lines) {
-        Set<String> names = tx
-                .select(BATCH_LINES.ORDER_NUMBER, BATCH_LINES.CUSTOMER)
-                .from(BATCH_VERDICTS.forceIndex("ix_batch_verdicts_verdict"))
-                .straightJoin(BATCH_LINES.forceIndex("PRIMARY"))
-                .on(BATCH_LINES.BATCH_ID.eq(BATCH_VERDICTS.BATCH_ID), BATCH_LINES.LINE.eq(BATCH_VERDICTS.LINE))
-                .where(BATCH_VERDICTS.BATCH_ID.in(Corrections.readEarlierIds(tx, batch)))
-                .and(BATCH_VERDICTS.VERDICT.eq(LineVerdict.WITHDRAWN))
-                .and(BATCH_VERDICTS.PROVIDER.isNull())
-                .fetch()
-                .stream()
-                .flatMap(row -> Stream.ofNullable(FoundLine.nameOf(row.value1(), row.value2())))
-                .collect(Collectors.toCollection(HashSet::new));
-        return lines.stream()
-                .filter(line -> names.contains(FoundLine.nameOf(line.getOrderNumber(), line.getCustomer())))
-                .map(BatchLinesRecord::getLine)
-                .collect(Collectors.toSet());
     }
 
     private static List<Listed> readListed(

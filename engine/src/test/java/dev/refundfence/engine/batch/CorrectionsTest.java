@@ -20,6 +20,8 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A corrected file replaces what its batch has not submitted, and no customer drops out unnoticed. Ann uploads, and Bob approves. */
 @Tag("service")
@@ -42,6 +44,7 @@ class CorrectionsTest {
 
         assertThat(shop.sends()).isEqualTo(2);
         assertThat(shop.batch(wrong).unhandledLines()).isOne();
+        assertThat(shop.lines(wrong)).extracting(LineResult::code).containsOnly(LineResult.REPLACED);
         assertThat(shop.upload(ANN, tickets(3))).isEqualTo(wrong);
     }
 
@@ -297,6 +300,59 @@ class CorrectionsTest {
         assertThat(shop.lines(upload(header, wrong, withKey(1), withKey(2))))
                 .extracting(BatchFixture::codeOrWarnings)
                 .containsExactly("line_withdrawn", null);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"h1, true, false", "h1, true, true", "h1, false, false", "h1, false, true", "'', true, false"})
+    void withdrawn_export_row_stays_unpaid_when_its_id_is_corrected(
+            String hash, boolean asCorrection, boolean isWithdrawnAfterTheCheck) {
+        List<String> header = List.of("operation_key", BatchLine.ROW_HASH_COLUMN);
+        var listedInBoth = new BatchLine.Parsed(3, List.of("k-2", hash), ticket(2, 1_500));
+        long wrong = upload(
+                header,
+                null,
+                new BatchLine.Parsed(2, List.of("typo", hash), BatchFixture.line("typo", "ordre-1", 1_500L)),
+                listedInBoth);
+        Runnable withdraw = () -> shop.store.engine.withdrawals.withdrawLine(Scope.ALL, wrong, 1, "ann", "voucher");
+        if (!isWithdrawnAfterTheCheck) {
+            withdraw.run();
+        }
+        long right = upload(
+                header,
+                asCorrection ? wrong : null,
+                new BatchLine.Parsed(2, List.of("k-1", hash), ticket(1, 1_500)),
+                listedInBoth,
+                new BatchLine.Parsed(4, List.of("k-3", "h3"), ticket(3, 1_500)));
+        if (isWithdrawnAfterTheCheck) {
+            withdraw.run();
+        }
+
+        shop.start(right, BOB);
+        shop.runAndSend();
+
+        assertThat(shop.lines(right).getFirst().warnings()).containsExactly(LineWarning.LINE_WITHDRAWN);
+        assertThat(shop.sends()).isEqualTo(2);
+
+        shop.confirm(shop.checkedAgain(right, ANN), BOB);
+        shop.runAndSend();
+        assertThat(shop.sends()).isEqualTo(3);
+    }
+
+    @Test
+    void line_that_one_correction_drops_leaves_the_inbox_when_the_next_one_fixes_it() {
+        long wrong = upload(null, withKey(1), withoutKey(2));
+        long shorter = upload(wrong, withKey(1));
+        shop.start(shorter, BOB);
+        shop.runAndSend();
+        assertThat(shop.batch(wrong).unhandledLines()).isOne();
+
+        long right = upload(shorter, withKey(2));
+        assertThat(changes(right).changed().lines()).isOne();
+        shop.start(right, BOB);
+        shop.runAndSend();
+
+        assertThat(shop.sends()).isEqualTo(2);
+        assertInboxIsEmpty();
     }
 
     @Test

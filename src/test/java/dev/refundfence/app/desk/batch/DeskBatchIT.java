@@ -269,8 +269,8 @@ class DeskBatchIT {
             ann.open(first).follow("Cancel the batch").type("Reason", "later").press("Cancel the batch");
 
             assertThat(uploadExport(ann, rows).text()).contains("most recent occasion was “Concert Nov”");
-            String renamed =
-                    preview(ann, "20.00", "Concert November", "A line for this payment was cancelled permanently");
+            String renamed = preview(
+                    ann, "20.00", "Concert November", "A line that may be this refund was cancelled permanently");
             bob.open(renamed).press("Review the total").press("Approve and send €20.00");
             awaitText(ann.open(renamed), "Finished");
         }
