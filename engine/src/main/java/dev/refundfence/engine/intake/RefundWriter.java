@@ -14,6 +14,7 @@ import dev.refundfence.engine.intake.rules.ApprovalRules.Approval;
 import dev.refundfence.engine.refund.LockedRefund;
 import dev.refundfence.engine.refund.Refund;
 import dev.refundfence.engine.refund.RefundDraft;
+import dev.refundfence.engine.refund.SeenAmounts;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import dev.refundfence.engine.types.Debt;
 import dev.refundfence.engine.types.HoldReason;
@@ -70,6 +71,7 @@ public record RefundWriter(
         }
 
         draft.setSeenMinor(seenMinor.getAsLong());
+        SeenAmounts.addNewRefund(payment, requester, request.amount().minor());
         if (request.amount().minor() > StoredPayment.of(payment.row()).refundableMinor()) {
             payment.markForRecount();
         }

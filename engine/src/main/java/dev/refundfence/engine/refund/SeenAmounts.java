@@ -6,6 +6,7 @@ import dev.refundfence.engine.books.LockedPayment;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.db.Tx;
+import dev.refundfence.engine.types.Requester;
 import dev.refundfence.engine.types.WaitsFor;
 import dev.refundfence.refund.RefundState;
 import java.util.List;
@@ -51,6 +52,27 @@ public final class SeenAmounts {
                     .where(ofPayment, REFUND_JOBS.STATE.eq(RefundState.SUCCEEDED))
                     .execute();
             payment.markForRecount();
+        }
+    }
+
+    /**
+     * Lets the payment's paid refunds see a new refund, which passes the duplicate rule itself. For example, after a dashboard refund of
+     * 30.00, operators refund 10.00 twice. The second 10.00 must not make the first look paid twice.
+     */
+    public static void addNewRefund(LockedPayment payment, Requester requester, long minor) {
+        if (payment.row().getExternalMinor() == 0) {
+            return;
+        }
+        List<Long> paid = payment.allBooks().refunds().stream()
+                .filter(refund -> refund.state() == RefundState.SUCCEEDED && refund.seenMinor() > 0)
+                .filter(refund -> !requester.isSameAs(refund.requester()))
+                .map(PaymentBooks.Refund::id)
+                .toList();
+        if (!paid.isEmpty()) {
+            Jobs.update(payment.tx)
+                    .set(REFUND_JOBS.SEEN_MINOR, REFUND_JOBS.SEEN_MINOR.plus(minor))
+                    .where(REFUND_JOBS.ID.in(paid))
+                    .execute();
         }
     }
 

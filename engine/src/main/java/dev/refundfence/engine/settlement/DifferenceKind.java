@@ -35,8 +35,8 @@ public enum DifferenceKind implements LowerCaseEnum {
                     + " If the difference remains, the refund is still pending or needs review."),
     NOT_YET(
             "Not yet in a settlement file",
-            "This refund is too recent to be in the provider's report, and should appear in a later settlement file."
-                    + " No action is needed."),
+            "No settlement file lists this refund yet. The provider may still report it in a later file."
+                    + " If it does not do so in time, we show the refund as missing."),
     BEFORE_PERIOD(
             "Older than the file",
             "No settlement file lists this refund, which is older than this file's first row. Upload the earlier files."

@@ -151,6 +151,49 @@ class SituationsTest {
     }
 
     @Test
+    void whole_amount_is_not_offered_after_a_new_refund_has_taken_over_the_difference() {
+        long job = desk.failed();
+        desk.outside(desk.paymentOf(job), 1_000, true);
+        desk.apply(desk.proposal(job, Resolution.ALREADY_PAID));
+        long difference =
+                paid(madeFrom(job, new UnpaidItem.OfKey(store.rows.key(job).operationKey()), 500));
+        dismissOtherMoney(job);
+        store.returned(difference);
+        assertOffersNoPayment(job);
+
+        desk.apply(desk.proposal(difference, Resolution.PAID_ANOTHER_WAY));
+        assertOffersNoPayment(job);
+
+        desk.apply(desk.proposal(job, Resolution.CONFIRM_NOTHING_MOVED));
+        assertThat(store.situation(job).owed()).isEqualTo(new Money(1_000, "EUR"));
+    }
+
+    @Test
+    void payout_for_a_reopened_refund_is_shown_as_unconfirmed() {
+        long job = desk.failed();
+        desk.outside(desk.paymentOf(job), 1_500, true);
+        desk.apply(desk.proposal(job, Resolution.ALREADY_PAID));
+        dismissOtherMoney(job);
+
+        desk.waiting(desk.proposal(job, Resolution.PAID_ANOTHER_WAY));
+
+        assertThat(store.situation(job).status()).isEqualTo(MoneyStatus.TRANSFER_UNCONFIRMED);
+    }
+
+    @Test
+    void later_refund_does_not_turn_money_that_was_seen_into_a_duplicate() {
+        long job = returned();
+        var item = new UnpaidItem.OfKey(store.rows.key(job).operationKey());
+        desk.apply(payout(desk.paymentOf(job), 500));
+        paid(madeFrom(new Debt.Part(item), afterSeeing(9_500, job, 500)));
+        paid(madeFrom(item, afterSeeing(9_000, job, 500)));
+        assertThat(inbox()).isEmpty();
+
+        desk.outside(desk.paymentOf(job), 500, true);
+        assertThat(inbox()).extracting(OpenReview::cause).containsExactly("paid_twice");
+    }
+
+    @Test
     void part_that_comes_back_is_listed_once() {
         long job = returned();
         long part = paid(madeFrom(
@@ -465,7 +508,16 @@ class SituationsTest {
 
     /** An operator's approved refund of this refund's payment. */
     private long madeFrom(long job, Debt item, long minor) {
-        ValidRefundRequest request = StoreFixture.request(desk.paymentOf(job), minor);
+        return madeFrom(item, StoreFixture.request(desk.paymentOf(job), minor));
+    }
+
+    private ValidRefundRequest afterSeeing(long refundableMinor, long job, long minor) {
+        ValidRefundRequest plain = StoreFixture.request(desk.paymentOf(job), minor);
+        return new ValidRefundRequest(
+                plain.key(), plain.paymentId(), plain.amount(), plain.extras(), null, false, refundableMinor);
+    }
+
+    private long madeFrom(Debt item, ValidRefundRequest request) {
         long made = ((IntakeResult.Accepted)
                         store.refundIntake.accept(request, new RequestSource.Operator("ann", item, true)))
                 .refund()

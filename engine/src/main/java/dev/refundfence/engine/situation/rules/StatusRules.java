@@ -16,6 +16,7 @@ import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
+import dev.refundfence.refund.RefundState;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -43,6 +44,12 @@ record StatusRules(SituationFacts facts) {
     private MoneyStatus ofPaid(MoneyStatus recorded) {
         if (facts.hasLostItsCover()) {
             return facts.review().hasExternalMoney() ? MoneyStatus.MAYBE_PAID_OTHERWISE : MoneyStatus.UNPAID_AFTER_ALL;
+        }
+        if (facts.state() == RefundState.PAID_ANOTHER_WAY
+                && hasCase(CaseReason.NOT_PAID_AFTER_ALL)
+                && facts.hasUnconfirmedTransfer()
+                && !facts.hasOwn(OutflowKind.REFUND)) {
+            return MoneyStatus.TRANSFER_UNCONFIRMED;
         }
         if (hasCase(CaseReason.NOT_PAID_AFTER_ALL) || hasCase(CaseReason.REPORT_UNCONFIRMED)) {
             return MoneyStatus.IN_REVIEW_UNKNOWN;

@@ -254,11 +254,12 @@ record StepRules(SituationFacts facts, MoneyStatus status) {
     }
 
     /**
-     * A manual payout is for the refund's whole amount. The engine would accept one for a refund that is replaced or handled, or of which
-     * less than half may have been paid since.
+     * A manual payout is for the refund's whole amount. The engine would accept one for a refund that is handled, that is replaced even in
+     * part, or of which less than half may have been paid since.
      */
     private Stream<ReviewState.Choice> choices() {
-        boolean mayBePartlyPaid = status == MoneyStatus.MAYBE_PAID_OTHERWISE && facts.paidSinceMinor() > 0;
+        boolean mayBePartlyPaid = (status == MoneyStatus.MAYBE_PAID_OTHERWISE && facts.paidSinceMinor() > 0)
+                || (facts.replacement() != null && !facts.hasOwn(OutflowKind.TRANSFER));
         // Each decision is about the whole amount, of which other refunds have taken over a part.
         boolean isSplit =
                 facts.partialReplacement() != null && facts.openCases().isEmpty();
