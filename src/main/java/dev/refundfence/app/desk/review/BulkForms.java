@@ -472,7 +472,8 @@ public final class BulkForms {
                         item,
                         ReviewReason.AMOUNT_MISMATCH,
                         ReviewReason.OUTCOME_UNKNOWN,
-                        ReviewReason.PENDING_TOO_LONG)) {
+                        ReviewReason.PENDING_TOO_LONG,
+                        ReviewReason.PROVIDER_APPROVAL)) {
             return message("many.may_be_paid");
         }
         return state == null ? message("many.other_refunds") : warning(item, state, moneyLines);
