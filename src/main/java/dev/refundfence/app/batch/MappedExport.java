@@ -49,6 +49,7 @@ final class MappedExport {
     // Such as -45.00, €-45.00 or -€45.00.
     private static final Pattern NEGATIVE = Pattern.compile("\\p{Sc}?\\h?[-−]\\h?\\p{Sc}?\\h?\\d");
     private static final Pattern HAS_WORD = Pattern.compile("\\p{L}{3}|[\\p{L}&&[^\\p{ASCII}]]|@");
+    private static final Pattern HAS_TIME_OR_YEAR = Pattern.compile("\\d:\\d\\d|(?<!\\d)20\\d\\d(?!\\d)");
     private static final Pattern LOOKS_LIKE_AN_ID = Pattern.compile("(?=.*\\d)[\\w-]{10,}");
 
     private final ExportColumns columns;
@@ -291,6 +292,8 @@ final class MappedExport {
                 .filter(column -> column != idColumn() && column != statusColumn)
                 .mapToObj(row::cell)
                 .filter(cell -> HAS_WORD.matcher(cell).find() && !cell.matches("[\\w-]+"))
+                .filter(cell ->
+                        cell.contains("@") || !HAS_TIME_OR_YEAR.matcher(cell).find())
                 .toList();
         // With a letter first, so that a spreadsheet never takes it for a number.
         return texts.isEmpty() ? "" : "h" + Sha256.hex(texts.toString()).substring(0, 8);

@@ -241,8 +241,11 @@ record BatchAcceptance(
     private boolean isPaymentCorrected(Tx tx, CheckedLine line) {
         LockedPayment payment = lockPayment(tx, line);
         BatchVerdictsRecord checked = line.checked();
+        // A PayPal order's ID may have been replaced with its capture's.
         return payment != null
-                && !(payment.providerRef().equals(CheckedLine.providerPaymentRef(checked))
+                && !((payment.providerRef().equals(CheckedLine.providerPaymentRef(checked))
+                                || checked.getProviderPaymentId()
+                                        .equals(payment.row().getRegisteredProviderId()))
                         && Objects.equals(payment.row().getSeller(), checked.getSeller()))
                 && findRefund(tx, line) == null;
     }

@@ -5,13 +5,14 @@ import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.OutflowStatus;
-import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import dev.refundfence.engine.types.OutflowKind;
+import dev.refundfence.engine.types.OutflowState;
 import dev.refundfence.engine.types.ProviderDirectory;
 import dev.refundfence.engine.types.ReportSource;
 import dev.refundfence.provider.Dispute.Status;
 import dev.refundfence.provider.ReportedRefund;
+import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -72,7 +73,7 @@ public final class CallerChargebacks {
     public static boolean store(LockedPayment payment, String disputeId, Money lost) {
         PaymentsRecord row = payment.row;
         String reference = reference(row, disputeId);
-        boolean isCounted = isCountedUnderProvidersId(payment.books(), row, reference, lost);
+        boolean isCounted = tryCountUnderProvidersId(payment, reference, lost, null);
         Origin origin = payment.origin(ReportSource.CALLER, Origin.Grade.LATEST_PROOF, false);
         LockedOutflow outflow = LockedOutflow.lockOrAdd(payment.tx, origin, OutflowKind.DISPUTE, reference);
         Money storedAmount = outflow.outflow().amount();
@@ -101,11 +102,10 @@ public final class CallerChargebacks {
 
     /** Call this after the provider, a settlement file or operators have reported a win or a loss. */
     public static void compareWithOtherReports(LockedPayment payment) {
-        PaymentBooks books = payment.books();
-        for (Outflow loss : books.outflows()) {
+        for (Outflow loss : payment.books().outflows()) {
             if (loss.isCallerReportedChargeback()
                     && loss.lowersBalance()
-                    && isCountedUnderProvidersId(books, payment.row, loss.reference(), loss.amount())) {
+                    && tryCountUnderProvidersId(payment, loss.reference(), loss.amount(), loss.countedAt())) {
                 LockedOutflow replaced = LockedOutflow.lock(payment.tx, loss.id());
                 replaced.setStatus(OutflowStatus.NONE);
                 replaced.save();
@@ -114,13 +114,33 @@ public final class CallerChargebacks {
         Outflows.flagCallerReportedChargebacks(payment);
     }
 
-    /** The provider's amount replaces the caller's. A settlement line is unconfirmed, so it must not raise the balance. */
-    private static boolean isCountedUnderProvidersId(
-            PaymentBooks books, PaymentsRecord payment, String callersReference, @Nullable Money lost) {
-        return books.outflows().stream()
+    /**
+     * Lets the chargeback with the caller's ID take the place of the caller's report, if there is one. The provider's amount replaces the
+     * caller's. A settlement line is unconfirmed, so it must have the caller's amount, and the two reports then confirm it.
+     *
+     * @param countedAt since when the caller's report has counted, because operators may have closed a refund for it; null if it is new
+     */
+    private static boolean tryCountUnderProvidersId(
+            LockedPayment payment, String callersReference, @Nullable Money lost, @Nullable Instant countedAt) {
+        Outflow same = payment.books().outflows().stream()
                 .filter(other -> other.kind() == OutflowKind.DISPUTE && other.lowersBalance())
-                .filter(other -> reference(payment, other.reference()).equals(callersReference))
-                .anyMatch(other -> other.isConfirmed() || (lost != null && books.countedMinor(other) >= lost.minor()));
+                .filter(other -> reference(payment.row, other.reference()).equals(callersReference))
+                .filter(other -> other.isConfirmed() || (lost != null && lost.equals(other.amount())))
+                .findFirst()
+                .orElse(null);
+        if (same == null) {
+            return false;
+        }
+        LockedOutflow chargeback = LockedOutflow.lock(payment.tx, same.id());
+        if (!same.isConfirmed()) {
+            chargeback.setStatus(
+                    new OutflowStatus(OutflowState.CONFIRMED, ReportedRefund.Status.SUCCEEDED, false, null));
+        }
+        if (countedAt != null) {
+            chargeback.backdateTo(countedAt);
+        }
+        chargeback.save();
+        return true;
     }
 
     private static boolean hasWinOrLossFromOthers(LockedPayment payment) {

@@ -560,6 +560,13 @@ public final class LockedOutflow {
                 && (isDismissed || (isNewlyReversed() && is.kind() != OutflowKind.UNEXPLAINED));
     }
 
+    /** For an outflow that already lowers the balance, and takes the place of one that has done so since an earlier time. */
+    void backdateTo(Instant countedAt) {
+        if (countedAt.isBefore(row.getCountedAt())) {
+            row.setCountedAt(countedAt);
+        }
+    }
+
     private void keepEarliestCreationTime(@Nullable Instant time) {
         if (time != null && time.isBefore(Objects.requireNonNullElse(row.getCreatedNoLaterThan(), now))) {
             row.setCreatedNoLaterThan(time);

@@ -3,6 +3,7 @@ package dev.refundfence.engine.refund;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.engine.books.LockedPayment;
+import dev.refundfence.engine.books.rules.CompleteBooks;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.db.Tx;
@@ -56,15 +57,18 @@ public final class SeenAmounts {
     }
 
     /**
-     * Lets the payment's paid refunds see a new refund, which passes the duplicate rule itself. For example, after a dashboard refund of
+     * Lets the payment's paid and pending refunds see a new refund, which passes the duplicate rule itself. For example, after a dashboard refund of
      * 30.00, operators refund 10.00 twice. The second 10.00 must not make the first look paid twice.
      */
     public static void addNewRefund(LockedPayment payment, Requester requester, long minor) {
         if (payment.row().getExternalMinor() == 0) {
             return;
         }
-        List<Long> paid = payment.allBooks().refunds().stream()
-                .filter(refund -> refund.state() == RefundState.SUCCEEDED && refund.seenMinor() > 0)
+        CompleteBooks books = payment.allBooks();
+        List<Long> paid = books.refunds().stream()
+                .filter(refund ->
+                        refund.seenMinor() > 0 && refund.sent() && refund.state() != RefundState.PAID_ANOTHER_WAY)
+                .filter(refund -> !books.unreversedOutflowsOf(refund).isEmpty())
                 .filter(refund -> !requester.isSameAs(refund.requester()))
                 .map(PaymentBooks.Refund::id)
                 .toList();

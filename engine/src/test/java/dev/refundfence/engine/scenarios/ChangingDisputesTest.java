@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.books.Payment;
+import dev.refundfence.engine.books.PaymentLocks;
+import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.types.HoldReason;
 import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.Resolution;
@@ -14,6 +16,7 @@ import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.ReportedRefund;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -433,6 +436,32 @@ class ChangingDisputesTest extends ReadablePayment {
 
         assertThat(books.balance().externalMinor()).isEqualTo(externalMinor);
         assertThat(books.cases()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void chargeback_that_replaces_the_callers_report_is_confirmed_and_as_old(boolean inAFile) {
+        store.disputes.reportLoss(StoreFixture.SHOP, provider.name, "dp", 3_000L, false);
+        Instant reportedAt = countedOutflow().countedAt();
+
+        if (inAFile) {
+            chargeBack();
+        } else {
+            report(Dispute.Status.LOST, 0);
+        }
+
+        assertThat(countedOutflow())
+                .extracting(Outflow::reference, Outflow::hasLeft, Outflow::countedAt)
+                .containsExactly("dp", true, reportedAt);
+    }
+
+    private Outflow countedOutflow() {
+        return store.transactions.write(tx ->
+                PaymentLocks.lockExisting(tx, StoreFixture.SHOP.value(), provider.name).allBooks().outflows().stream()
+                        .filter(Outflow::lowersBalance)
+                        .collect(Collectors.collectingAndThen(
+                                Collectors.toList(),
+                                all -> assertThat(all).singleElement().actual())));
     }
 
     @Test

@@ -93,7 +93,7 @@ final class PayPalDisputes {
         boolean endedByRefund = ENDED_BY_REFUND_REASONS.contains(dispute.string("dispute_outcome", "outcome_reason"));
         boolean isCovered =
                 amount != null && amount.currency().equals(captured.currency()) && listedMinor >= amount.minor();
-        if (matchPayout(dispute, amount) || (endedByRefund && isCovered)) {
+        if (matchPayout(dispute, amount, captured) || (endedByRefund && isCovered)) {
             return Dispute.Status.WON;
         }
         return endedByRefund || (isInquiry(dispute) && listedMinor > 0)
@@ -105,27 +105,30 @@ final class PayPalDisputes {
      * Whether a refund of this amount was made during the dispute, and so has paid it. A refund from before the dispute is other money: the
      * buyer then has both. One of our own refunds can settle only an inquiry, because we send none during any other dispute.
      */
-    private boolean matchPayout(Json dispute, @Nullable Money amount) {
+    private boolean matchPayout(Json dispute, @Nullable Money amount, Money captured) {
         Instant opened = dispute.time("create_time");
         Instant updated = dispute.time("update_time");
-        return opened != null
-                && updated != null
-                && unmatchedRefunds.stream()
-                        .filter(refund -> mayBeSameMoney(
-                                        Objects.requireNonNull(refund.parsed().amount()), amount)
-                                && (refund.parsed().providerKey() == null || isInquiry(dispute))
-                                && refund.createdAt() != null
-                                && !refund.createdAt().isBefore(opened)
-                                && refund.createdAt().isBefore(updated.plus(MAX_PAYOUT_DELAY)))
-                        .findFirst()
-                        .map(unmatchedRefunds::remove)
-                        .orElse(false);
-    }
-
-    /** A dispute may be in the buyer's currency, and we know no exchange rate. */
-    private static boolean mayBeSameMoney(Money refund, @Nullable Money disputed) {
-        return disputed != null
-                && (disputed.equals(refund) || !disputed.currency().equals(refund.currency()));
+        if (opened == null || updated == null || amount == null) {
+            return false;
+        }
+        for (PayPalRefund refund : unmatchedRefunds) {
+            Money refunded = Objects.requireNonNull(refund.parsed().amount());
+            Instant createdAt = refund.createdAt();
+            // A dispute may be in the buyer's currency, and we know no exchange rate.
+            boolean isConverted = !amount.currency().equals(refunded.currency());
+            if ((isConverted || amount.equals(refunded))
+                    && (refund.parsed().providerKey() == null || isInquiry(dispute))
+                    && createdAt != null
+                    && !createdAt.isBefore(opened)
+                    && createdAt.isBefore(updated.plus(MAX_PAYOUT_DELAY))) {
+                // A partial refund in the middle of the dispute may be much smaller than the loss.
+                hasUnclearOutcome |= isConverted
+                        && !refunded.equals(captured)
+                        && createdAt.isBefore(updated.minus(MAX_PAYOUT_DELAY));
+                return unmatchedRefunds.remove(refund);
+            }
+        }
+        return false;
     }
 
     /** Returns WON, so that nothing is deducted from the refundable balance, but sets the flag that keeps refunds from being sent. */

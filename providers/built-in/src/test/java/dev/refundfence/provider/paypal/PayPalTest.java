@@ -248,6 +248,9 @@ class PayPalTest {
                 readScripted("\"PARTIALLY_REFUNDED\"", "{\"items\":[{\"dispute_id\":\"PP-1\"}]}", dispute);
 
         assertThat(result.disputes()).extracting(Dispute::status).containsExactly(status);
+        boolean mayBeOtherMoney = status == Dispute.Status.WON && currency.equals("USD");
+        assertThat(((PaymentRead.Described) result.read()).coverage() == RefundCoverage.EXPLAINED)
+                .isEqualTo(!mayBeOtherMoney);
     }
 
     @ParameterizedTest
