@@ -81,12 +81,17 @@ public final class Reviews {
                     REVIEW_RESOLUTIONS.OUTFLOW_ID.eq(CASES.OUTFLOW_ID).or(REVIEW_RESOLUTIONS.CASE_ID.eq(CASES.ID))))
             .or(waitingProposalId().isNotNull());
 
-    /** A refund that ended unpaid is left out while its case or its decision is listed, such as a manual payout that awaits approval. */
+    /**
+     * A refund that is not in review is left out while its case is listed. One that ended unpaid is also left out while its decision is
+     * listed, such as a manual payout that awaits approval.
+     */
     private static final Condition IS_WAIT_LISTED_BY_ITSELF = REFUND_JOBS
-            .WAITS_FOR
-            .notIn(WaitsFor.followUps())
-            .or(waitingProposalId()
-                    .isNull()
+            .STATE
+            .eq(RefundState.MANUAL_REVIEW)
+            .or(REFUND_JOBS
+                    .WAITS_FOR
+                    .notIn(WaitsFor.followUps())
+                    .or(waitingProposalId().isNull())
                     .and(Orphans.notExists(
                             CASES,
                             matchesPaymentKey(CASES.CALLER, CASES.PAYMENT_ID),

@@ -176,7 +176,21 @@ public record SituationFacts(
     }
 
     boolean hasCompletedPayout() {
-        return confirmedPayouts().anyMatch(own -> !own.isPending());
+        return confirmedPayouts().anyMatch(own -> !isPending(own));
+    }
+
+    /** Operators may have confirmed a payout of an open refund that only a webhook has reported, and as pending. */
+    boolean isPending(Outflow payout) {
+        if (payout.status().proven() != null || state.isClosed()) {
+            return payout.isPending();
+        }
+        return reports.reversed().stream()
+                .map(Observation::outcome)
+                .filter(outcome ->
+                        outcome instanceof ProviderOutcome.Pending || outcome instanceof ProviderOutcome.Succeeded)
+                .findFirst()
+                .filter(ProviderOutcome.Pending.class::isInstance)
+                .isPresent();
     }
 
     Money paidOrRequested() {

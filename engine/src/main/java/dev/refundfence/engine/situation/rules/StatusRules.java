@@ -3,6 +3,7 @@ package dev.refundfence.engine.situation.rules;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.OutflowStatus;
+import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.refund.rules.Observation;
 import dev.refundfence.engine.refund.rules.RefundFacts;
 import dev.refundfence.engine.review.rules.ReviewState;
@@ -116,7 +117,8 @@ record StatusRules(SituationFacts facts) {
         if (!facts.needsFollowUp() && !facts.has(Mark.LISTED_BY_BATCH)) {
             return recorded == MoneyStatus.CANCELLED ? recorded : MoneyStatus.HANDLED;
         }
-        if (facts.review().disputed()) {
+        // An earlier chargeback may have paid the customer, however the open dispute ends.
+        if (facts.review().disputed() && facts.paidSinceMinor() == 0 && !facts.has(Mark.MAY_BE_PAID_BY_UNSEEN_MONEY)) {
             return MoneyStatus.ENDED_AND_DISPUTED;
         }
         if (facts.paidSinceMinor() > 0
@@ -219,14 +221,22 @@ record StatusRules(SituationFacts facts) {
     /** Whether the provider has accepted the refund, still knows it, and has not finished it. */
     private boolean isPending() {
         return facts.reviewReason() != ReviewReason.OUTCOME_UNKNOWN
-                && (facts.confirmedPayouts().anyMatch(Outflow::isPending)
+                && (facts.confirmedPayouts().anyMatch(facts::isPending)
                         || (facts.pendingAnswer().isPresent() && !hasOnlyFailedPayouts()));
     }
 
-    /** A webhook or a lookup can say so while the provider's last answer to the refund's own worker is still "pending". */
+    /**
+     * A webhook or a lookup can say so while the provider's last answer to the refund's own worker is still "pending". A file's unconfirmed
+     * line under another ID does not keep that answer true.
+     */
     private boolean hasOnlyFailedPayouts() {
-        return !facts.review().outflows().isEmpty()
-                && facts.own(OutflowKind.REFUND).allMatch(StatusRules::isReportedAsFailed);
+        boolean hasFailed = facts.review().outflows().stream()
+                .map(PaymentBooks.OutflowEntry::outflow)
+                .anyMatch(own -> !own.lowersBalance() || isReportedAsFailed(own));
+        return hasFailed
+                && facts.own(OutflowKind.REFUND)
+                        .allMatch(own -> isReportedAsFailed(own)
+                                || (own.source().isSettlementFileOrOperator() && !own.isConfirmed()));
     }
 
     /** Whether the provider has proven that it rejected the refund, and we have not sent it since without an answer. */
