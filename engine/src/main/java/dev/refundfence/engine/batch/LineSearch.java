@@ -128,6 +128,17 @@ public record LineSearch(Transactions transactions) {
                         .findAny()));
     }
 
+    /** If the line's payment was never found, a line of a newer file that may have paid its customer under the corrected ID. */
+    public Optional<Position> findPossibleFix(FoundLine found) {
+        Position at = found.position();
+        return transactions.read(tx -> CheckedLine.readPage(tx, at.batchId(), null, at.line() - 1, 1).stream()
+                .filter(line -> line.checked().getProvider() == null
+                        && (found.status() == Status.REJECTED || found.status() == Status.WITHDRAWN))
+                .flatMap(line -> Stream.ofNullable(UnidentifiedWithdrawals.findSubmittedLookalike(
+                        tx, tx.fetchSingle(BATCHES, BATCHES.ID.eq(at.batchId())), line.uploaded())))
+                .findAny());
+    }
+
     /** Has an entry for each of these refunds that a batch has requested. Takes one statement. */
     public Map<RefundKey, Origin> origins(Scope scope, Collection<RefundKey> refunds) {
         Set<String> callers = refunds.stream().map(key -> key.caller().value()).collect(Collectors.toSet());

@@ -356,6 +356,31 @@ class CorrectionsTest {
     }
 
     @Test
+    void handled_row_without_an_id_needs_confirmation_and_then_points_to_its_fix() {
+        List<String> header = List.of("operation_key", BatchLine.ROW_HASH_COLUMN);
+        var valid = new BatchLine.Parsed(3, List.of("k-2", "h2"), ticket(2, 1_500));
+        long wrong = upload(
+                header,
+                null,
+                new BatchLine.Invalid(2, List.of("", "h1"), null, "key_invalid", "the ID is empty"),
+                valid);
+        shop.start(wrong, BOB);
+        shop.runAndSend();
+        shop.batches.markHandled(Scope.ALL, wrong, "ann", 1, "voucher");
+        LineSearch search = shop.store.engine.lineSearch;
+        FoundLine old = search.find(Scope.ALL, new FoundLine.Position(wrong, 1)).orElseThrow();
+
+        long right = upload(header, null, new BatchLine.Parsed(2, List.of("k-1", "h1"), ticket(1, 1_500)), valid);
+        assertThat(shop.lines(right).getFirst().warnings()).containsExactly(LineWarning.LINE_WITHDRAWN);
+        assertThat(search.findPossibleFix(old)).isEmpty();
+
+        shop.confirm(right, BOB);
+        shop.runAndSend();
+        assertThat(shop.sends()).isEqualTo(2);
+        assertThat(search.findPossibleFix(old)).contains(new FoundLine.Position(right, 1));
+    }
+
+    @Test
     void export_row_that_an_older_version_has_paid_is_no_fix_of_a_retried_row() {
         List<String> header = List.of("operation_key", "export.line");
         var paid = new BatchLine.Parsed(2, List.of("k-1", "2"), ticket(1, 1_500));

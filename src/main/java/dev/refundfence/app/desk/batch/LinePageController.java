@@ -67,7 +67,11 @@ class LinePageController {
                     .flatMap(paymentId -> payments.find(found.batch().caller(), paymentId))
                     .map(stored -> stored.payment().paymentId())
                     .orElse(null);
-            return page.addObject("summary", LineSummary.of(found, user))
+            FoundLine.Position possibleFix = lines.findPossibleFix(found).orElse(null);
+            return page.addObject(
+                            "summary",
+                            possibleFix == null ? LineSummary.of(found, user) : LineSummary.ofPossiblyFixed())
+                    .addObject("otherLine", possibleFix == null ? found.replacedBy() : possibleFix)
                     .addObject("registeredAs", registeredAs)
                     .addObject("canWithdraw", found.hasOwnKey() && mayStillBePaid(found.status()));
         }

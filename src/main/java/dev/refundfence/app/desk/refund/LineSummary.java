@@ -17,6 +17,12 @@ public record LineSummary(String where, String when, String nextStep) {
         return of(found.status(), List.of(found), user);
     }
 
+    /** For a line with a wrong payment ID, which another file may have paid under the right one. */
+    public static LineSummary ofPossiblyFixed() {
+        return new LineSummary(
+                message("line_where.replaced"), message("line_when.replaced"), message("line_next.possibly_fixed"));
+    }
+
     /** One answer about the sum of a payment's waiting lines; null if there are none. */
     public static @Nullable LineSummary ofWaiting(List<FoundLine> waiting, CurrentUser user) {
         boolean isPaused = waiting.stream().anyMatch(found -> found.status() == Status.PAUSED);

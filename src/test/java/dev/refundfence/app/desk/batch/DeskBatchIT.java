@@ -270,7 +270,7 @@ class DeskBatchIT {
 
             assertThat(uploadExport(ann, rows).text()).contains("most recent occasion was “Concert Nov”");
             String renamed = preview(
-                    ann, "20.00", "Concert November", "A line that may be this refund was cancelled permanently");
+                    ann, "20.00", "Concert November", "A line that may be this refund was cancelled or handled");
             bob.open(renamed).press("Review the total").press("Approve and send €20.00");
             awaitText(ann.open(renamed), "Finished");
         }
