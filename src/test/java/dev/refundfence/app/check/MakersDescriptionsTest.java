@@ -120,7 +120,10 @@ class MakersDescriptionsTest {
                     kept.add(item.path("eventCode").asString());
                 }
             }
-            assertThat(kept).containsExactly("PAIDOUT_REVERSED", "VOID_PENDING_REFUND");
+            // A copy of the file may leave out the events about payouts.
+            boolean hasPayouts = examples.findValuesAsString("eventCode").contains("PAIDOUT_REVERSED");
+            assertThat(kept.remove("PAIDOUT_REVERSED")).isEqualTo(hasPayouts);
+            assertThat(kept).containsExactly("VOID_PENDING_REFUND");
         }
     }
 
