@@ -46,6 +46,7 @@ class RowWritersTest {
                         "SeenAmounts.subtract",
                         "SeenAmounts.set",
                         "SeenAmounts.addIfOwed",
+                        "SeenAmounts.addNewRefund",
                         "UnclaimedRefund.reopen",
                         "UnclaimedRefund.markHandled",
                         // All of the updates above start here.
