@@ -419,6 +419,10 @@ public record Batches(Transactions transactions, Cancellations cancellations, Op
             if (count == null || row.getUnhandledLines() == 0) {
                 return null;
             }
+            // The correction's approver would pay these lines without learning that they were handled.
+            if (Corrections.isPending(tx, row)) {
+                return beingCorrected();
+            }
             if (count.lines() != seenLines) {
                 row.setUnhandledLines(count.lines());
                 row.update();

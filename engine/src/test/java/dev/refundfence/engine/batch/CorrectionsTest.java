@@ -381,6 +381,21 @@ class CorrectionsTest {
     }
 
     @Test
+    void lines_cannot_be_marked_as_handled_while_a_correction_may_pay_them() {
+        long wrong = upload(null, withKey(1), withoutKey(2));
+        shop.start(wrong, BOB);
+        shop.runAndSend();
+        long right = upload(wrong, withKey(2));
+
+        assertRejected(
+                shop.batches.markHandled(Scope.ALL, wrong, "ann", 1, "voucher"), RejectionReason.BEING_CORRECTED);
+
+        shop.batches.cancel(right, BOB, "took a voucher");
+        shop.batches.markHandled(Scope.ALL, wrong, "ann", 1, "voucher");
+        assertInboxIsEmpty();
+    }
+
+    @Test
     void export_row_that_an_older_version_has_paid_is_no_fix_of_a_retried_row() {
         List<String> header = List.of("operation_key", "export.line");
         var paid = new BatchLine.Parsed(2, List.of("k-1", "2"), ticket(1, 1_500));

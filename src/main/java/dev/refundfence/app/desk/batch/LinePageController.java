@@ -73,7 +73,8 @@ class LinePageController {
                             possibleFix == null ? LineSummary.of(found, user) : LineSummary.ofPossiblyFixed())
                     .addObject("otherLine", possibleFix == null ? found.replacedBy() : possibleFix)
                     .addObject("registeredAs", registeredAs)
-                    .addObject("canWithdraw", found.hasOwnKey() && mayStillBePaid(found.status()));
+                    .addObject(
+                            "canWithdraw", possibleFix == null && found.hasOwnKey() && mayStillBePaid(found.status()));
         }
         RefundViewModel view = refunds.read(
                 refund.key().caller().value(), refund.key().operationKey().value(), user);

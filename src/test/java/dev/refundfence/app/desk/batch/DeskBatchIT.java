@@ -244,6 +244,9 @@ class DeskBatchIT {
             assertThat(ann.unfold("Show the changed lines").assertAccessible().text())
                     .contains("New lines 0", "Changed lines 2");
             String right = pathOf(ann);
+            assertThat(ann.open(wrong).text())
+                    .contains("cancel their line in the corrected file")
+                    .doesNotContain("Mark as handled");
             bob.open(right).press("Approve and send €40.00");
             awaitText(ann.open(right), "Finished");
 
