@@ -105,6 +105,11 @@ class LinePageController {
         if (!found.hasOwnKey()) {
             throw DeskProblem.DESK_FORM.exception("line.no_own_key");
         }
+        // Staff take a confirmed cancellation as permission to give a voucher.
+        if (lines.findPossibleFix(found).isPresent()) {
+            Notice.flashRejection(redirect, message("line.possibly_fixed"));
+            return "redirect:" + user.lineLink(found.position());
+        }
         CancellationResult answer = withdrawals.withdrawLine(user.scope(), id, line, user.name(), why);
         if (answer instanceof CancellationResult.Cancelled
                 || answer instanceof CancellationResult.CancelledBeforeRequest) {

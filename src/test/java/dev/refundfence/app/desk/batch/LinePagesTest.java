@@ -141,6 +141,19 @@ class LinePagesTest {
     }
 
     @Test
+    void line_with_a_mistyped_id_cannot_be_cancelled_after_a_newer_file_has_started_with_the_right_one() {
+        long wrong = new SampleBatch(store)
+                .line("typo-" + key, "typo-" + payment, "#A-" + payment, email)
+                .check();
+        Page stale = ann.open(pageOf(wrong, 1));
+        file.start();
+
+        assertThat(stale.send(WITHDRAW, "reason", "voucher").text())
+                .contains("Nothing was changed, because a newer file", "A newer file has a similar line")
+                .doesNotContain("Cancel this line", "Cancelled permanently");
+    }
+
+    @Test
     void refunded_batch_line_cannot_be_cancelled() {
         Page waiting = ann.open(pageOf(file.start(), 1));
         file.submitLines();
