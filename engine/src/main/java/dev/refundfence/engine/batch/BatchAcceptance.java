@@ -32,11 +32,8 @@ import dev.refundfence.sql.TransactionResult;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
@@ -71,10 +68,6 @@ record BatchAcceptance(
     private static final String IN_NEWER_FILE_MESSAGE =
             "operation_key: a more recently started batch also contains this key; see that batch for the result";
 
-    private static final String WITHDRAWN_SINCE_CHECK_MESSAGE =
-            "payment_id: a line for this payment was cancelled after this batch was checked;"
-                    + " if this refund is still owed, check the batch again and confirm the warning";
-
     private enum LineStep {
         DONE,
         OVER_DAILY_LIMIT,
@@ -90,25 +83,14 @@ record BatchAcceptance(
             return advanceCursor();
         }
         NewerFiles newerFiles = transactions.read(tx -> NewerFiles.read(tx, batch, lines));
-        List<WithdrawnLines.Line> allWithdrawn = readWithdrawn(lines);
-        Map<Integer, Integer> lookalikesByLine = transactions.read(tx -> UnidentifiedWithdrawals.countLookalikes(
-                tx, batch, lines.stream().map(CheckedLine::uploaded).toList()));
+        LateWithdrawals late = transactions.read(tx -> LateWithdrawals.read(tx, batch, lines));
         for (CheckedLine line : lines) {
-            List<WithdrawnLines.Line> withdrawn = allWithdrawn.stream()
-                    .filter(other -> isSamePayment(other, line))
-                    .toList();
+            Consumer<Tx> rejection = late.findRejection(line);
             LineStep step;
             if (newerFiles.listKeyOf(line)) {
                 step = reject(line, LineResult.IN_NEWER_FILE, IN_NEWER_FILE_MESSAGE);
-            } else if (mayIncludeLineOfOtherFile(line, withdrawn)) {
-                step = reject(line, LineResult.OTHER_LINE_WITHDRAWN, WithdrawnLines.MESSAGE);
-            } else if (WithdrawnLines.countPossibleRepeats(
-                                    withdrawn, batch.getId(), line.checked().getRefundKey())
-                            + lookalikesByLine.getOrDefault(line.checked().getLine(), 0)
-                    > Objects.requireNonNullElse(line.checked().getSeenWithdrawn(), 0)) {
-                step = reject(
-                        line,
-                        tx -> line.storeUnconfirmed(tx, LineWarning.LINE_WITHDRAWN, WITHDRAWN_SINCE_CHECK_MESSAGE));
+            } else if (rejection != null) {
+                step = reject(line, rejection);
             } else {
                 step = accept(line);
             }
@@ -121,29 +103,6 @@ record BatchAcceptance(
             hasMoved = true;
         }
         return advanceCursor() || hasMoved;
-    }
-
-    private List<WithdrawnLines.Line> readWithdrawn(List<CheckedLine> lines) {
-        List<String> paymentIds = lines.stream()
-                .flatMap(line ->
-                        Stream.of(line.checked().getPaymentId(), line.checked().getProviderPaymentId()))
-                .toList();
-        return transactions.read(tx -> WithdrawnLines.read(tx, batch.getCaller(), paymentIds));
-    }
-
-    /** Leaves out the keys that this batch lists too, because the amounts of its other lines already allow for those. */
-    private boolean mayIncludeLineOfOtherFile(CheckedLine line, List<WithdrawnLines.Line> withdrawn) {
-        Set<String> ownKeys = withdrawn.stream()
-                .filter(other -> other.batchId() == batch.getId())
-                .map(WithdrawnLines.Line::key)
-                .collect(Collectors.toSet());
-        return withdrawn.stream()
-                .anyMatch(other -> !ownKeys.contains(other.key()) && other.mayBeIncludedIn(line.request()));
-    }
-
-    private static boolean isSamePayment(WithdrawnLines.Line withdrawn, CheckedLine line) {
-        return withdrawn.paymentId().equals(line.checked().getPaymentId())
-                || withdrawn.paymentId().equals(line.checked().getProviderPaymentId());
     }
 
     private List<String> providerNames() {

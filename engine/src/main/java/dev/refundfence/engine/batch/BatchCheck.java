@@ -306,7 +306,7 @@ final class BatchCheck {
         } else if (latest(request).isWithdrawn()) {
             verdict.setVerdict(LineVerdict.WITHDRAWN);
             payments.noteWithdrawn(new WithdrawnLines.Line(
-                    batch.getId(), verdict.getPaymentId(), latest(request).key(), Set.of()));
+                    batch.getId(), verdict.getPaymentId(), latest(request).key(), Set.of(), true));
         } else if (firstLineOfEachVariant.size() > 1) {
             CheckedLine.markRejected(
                     verdict,

@@ -64,7 +64,7 @@ public final class BatchRunner {
     }
 
     /**
-     * Checks one chunk of each uploaded batch, deletes one chunk of each abandoned upload, and cancels old previews. May wait for
+     * Checks one chunk of each uploaded batch, deletes one chunk of each abandoned upload, and updates or cancels previews. May wait for
      * providers. Returns whether any batch made progress, so that the next call should follow at once. Throws only if the batches cannot be
      * listed.
      */
@@ -73,13 +73,17 @@ public final class BatchRunner {
                 BATCHES.STATE
                         .in(BatchState.UPLOADING, BatchState.CHECKING)
                         .and(BATCHES.CHECK_RETRY_AT.isNull().or(BATCHES.CHECK_RETRY_AT.le(DatabaseClock.NOW)))
-                        .or(IS_EXPIRED_PREVIEW),
+                        .or(IS_EXPIRED_PREVIEW)
+                        .or(BATCHES.STATE.eq(BatchState.CHECKED).and(BATCHES.UPDATED_LINES.isNotNull())),
                 batch -> switch (batch.getState()) {
                     case CHECKING ->
                         batch.getSourceLine() == null
                                 ? new BatchCheck(transactions, intake, providers, batch).checkChunk()
                                 : Rechecks.copyChunk(transactions, batch);
-                    case CHECKED -> cancelExpiredPreview(batch.getId());
+                    case CHECKED ->
+                        batch.getUpdatedLines() == null
+                                ? cancelExpiredPreview(batch.getId())
+                                : PreviewUpdates.updateChunk(transactions, batch.getId());
                     default -> uploads.deleteChunkIfAbandoned(batch.getId());
                 });
     }

@@ -415,7 +415,7 @@ public record Batches(Transactions transactions, Cancellations cancellations, Op
                 .read(tx -> tx.fetchOptional(BATCHES, BATCHES.ID.eq(id), BATCHES.UNHANDLED_LINES.gt(0)))
                 .map(row -> new UnpaidLines(transactions, row).count())
                 .orElse(null);
-        return runCommand(id, Actor.operator(scope, operator), (tx, row) -> {
+        CommandResult result = runCommand(id, Actor.operator(scope, operator), (tx, row) -> {
             if (count == null || row.getUnhandledLines() == 0) {
                 return null;
             }
@@ -436,6 +436,10 @@ public record Batches(Transactions transactions, Cancellations cancellations, Op
             auditIfByOperator(tx, row, operator, OperatorActions.Kind.HANDLE_BATCH, reason);
             return null;
         });
+        if (result instanceof CommandResult.Done(Batch batch)) {
+            PreviewUpdates.request(transactions, batch.caller().value());
+        }
+        return result;
     }
 
     private interface Command {

@@ -84,7 +84,7 @@ record CheckedLine(BatchLinesRecord uploaded, BatchVerdictsRecord checked) {
     boolean stopWaiting(Tx tx) {
         return tx.update(BATCH_VERDICTS)
                         .setNull(BATCH_VERDICTS.WAITING_AT)
-                        .where(isThisLine(), BATCH_VERDICTS.WAITING_AT.isNotNull())
+                        .where(is(checked), BATCH_VERDICTS.WAITING_AT.isNotNull())
                         .execute()
                 == 1;
     }
@@ -94,36 +94,36 @@ record CheckedLine(BatchLinesRecord uploaded, BatchVerdictsRecord checked) {
         checked.setPaymentId(storedId);
         tx.update(BATCH_VERDICTS)
                 .set(BATCH_VERDICTS.PAYMENT_ID, storedId)
-                .where(isThisLine())
+                .where(is(checked))
                 .execute();
     }
 
     void storeKnown(Tx tx) {
         tx.update(BATCH_VERDICTS)
                 .set(BATCH_VERDICTS.VERDICT, LineVerdict.KNOWN)
-                .where(isThisLine())
+                .where(is(checked))
                 .execute();
     }
 
     void storeRejected(Tx tx, String code, String message) {
         var change = new BatchVerdictsRecord();
         markRejected(change, code, message);
-        tx.update(BATCH_VERDICTS).set(change).where(isThisLine()).execute();
+        tx.update(BATCH_VERDICTS).set(change).where(is(checked)).execute();
     }
 
-    /** Rejects the line for a warning that has come up since its batch was started. */
+    /** Rejects the line for a warning that has come up since its check. */
     void storeUnconfirmed(Tx tx, LineWarning warning, String message) {
         Set<LineWarning> warnings = LineWarning.split(checked.getWarnings());
         warnings.add(warning);
         tx.update(BATCH_VERDICTS)
                 .set(BATCH_VERDICTS.WARNINGS, LineWarning.join(warnings))
-                .where(isThisLine())
+                .where(is(checked))
                 .execute();
         storeRejected(tx, LineResult.NOT_CONFIRMED, message);
     }
 
-    private Condition isThisLine() {
-        return BATCH_VERDICTS.BATCH_ID.eq(checked.getBatchId()).and(BATCH_VERDICTS.LINE.eq(checked.getLine()));
+    static Condition is(BatchVerdictsRecord line) {
+        return BATCH_VERDICTS.BATCH_ID.eq(line.getBatchId()).and(BATCH_VERDICTS.LINE.eq(line.getLine()));
     }
 
     /** What the file asks for. Only for a line that is valid and not erased. */

@@ -23,7 +23,8 @@ public enum LineWarning implements LowerCaseEnum {
     /** For example, an interrupted download has turned the last line's 105.00 into 10. */
     MAY_BE_CUT_OFF("the file ends without a line break, so its last value may be cut off"),
     /** For example, a line was cancelled for a voucher, and the export is uploaded again under another occasion ({@link WithdrawnLines}). */
-    LINE_WITHDRAWN("a line for this payment was cancelled in another batch, and this line may be the same refund");
+    LINE_WITHDRAWN(
+            "a line for this payment was cancelled or marked as handled in another batch, and this line may be the same refund");
 
     private final String message;
 

@@ -117,9 +117,8 @@ final class UnidentifiedWithdrawals {
                 BATCHES.ID
                         .in(versions)
                         .or(BATCHES.CREATED_AT.gt(batch.getCreatedAt().minus(LOOK_BACK))));
-        Condition isHandled = BATCHES.HANDLED_UNTIL.isNotNull().and(BATCHES.REPLACED_BY.isNull());
         return tx.fetch(selectUnidentified(isNear, LineVerdict.WITHDRAWN)
-                        .unionAll(selectUnidentified(isNear.and(isHandled), LineVerdict.REJECTED)))
+                        .unionAll(selectUnidentified(isNear.and(BatchRows.IS_HANDLED), LineVerdict.REJECTED)))
                 .into(BATCH_LINES)
                 .intoGroups(BATCH_LINES.BATCH_ID);
     }

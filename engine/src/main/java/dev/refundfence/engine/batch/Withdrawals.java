@@ -18,8 +18,6 @@ import dev.refundfence.engine.refund.Refund;
 import dev.refundfence.engine.schema.tables.records.BatchLinesRecord;
 import dev.refundfence.engine.schema.tables.records.BatchVerdictsRecord;
 import dev.refundfence.engine.schema.tables.records.BatchesRecord;
-import dev.refundfence.engine.types.BatchState;
-import dev.refundfence.engine.types.LineVerdict;
 import dev.refundfence.refund.CancellationResult;
 import java.util.List;
 import java.util.Objects;
@@ -165,34 +163,14 @@ public final class Withdrawals {
                 new OperationKey(SuccessorKeys.after(key.operationKey().value())));
     }
 
-    /** Only for previews and progress. The key's tombstone is what keeps the lines from being paid. */
+    /** Only for previews and progress. A batch that is still being checked is updated afterward. */
     private void markWaitingLines(RefundKey key) {
         for (BatchVerdictsRecord line : transactions.read(tx -> findLinesPaidUnder(tx, key))) {
-            transactions.write(tx -> markWithdrawn(tx, line));
+            transactions.write(tx -> {
+                BatchesRecord batch = Objects.requireNonNull(BatchRows.lock(tx, line.getBatchId()));
+                return batch.getDigest() != null && PreviewUpdates.markWithdrawn(tx, batch, line);
+            });
         }
-    }
-
-    private static boolean markWithdrawn(Tx tx, BatchVerdictsRecord line) {
-        BatchesRecord batch = Objects.requireNonNull(BatchRows.lock(tx, line.getBatchId()));
-        if (batch.getDigest() == null) {
-            return false;
-        }
-        int rows = tx.update(BATCH_VERDICTS)
-                .set(BATCH_VERDICTS.VERDICT, LineVerdict.WITHDRAWN)
-                .setNull(BATCH_VERDICTS.WAITING_AT)
-                .setNull(BATCH_VERDICTS.CODE)
-                .setNull(BATCH_VERDICTS.MESSAGE)
-                .where(BATCH_VERDICTS.BATCH_ID.eq(line.getBatchId()), BATCH_VERDICTS.LINE.eq(line.getLine()))
-                .and(BATCH_VERDICTS.WAITING_AT.isNotNull().or(BATCH_VERDICTS.VERDICT.eq(LineVerdict.REJECTED)))
-                .execute();
-        if (rows == 1
-                && batch.getState() == BatchState.CHECKED
-                && line.getVerdict().isPayable()) {
-            batch.setTotals(BatchRows.toJson(BatchRows.totals(batch).stream()
-                    .map(total -> total.withoutLine(line))
-                    .toList()));
-            batch.update();
-        }
-        return rows == 1;
+        PreviewUpdates.request(transactions, key.caller().value());
     }
 }

@@ -4,6 +4,9 @@ import static dev.refundfence.engine.schema.Tables.BATCHES;
 import static dev.refundfence.engine.schema.Tables.BATCH_VERDICTS;
 
 import dev.refundfence.engine.db.Tx;
+import dev.refundfence.engine.refund.Refund;
+import dev.refundfence.engine.types.LineVerdict;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -12,14 +15,19 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jooq.Field;
 import org.jooq.Records;
 import org.jooq.impl.DSL;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Prevents the amount of a cancelled (withdrawn) line from being paid under another key. For example, an order's line is cancelled, and a
  * corrected export lists each of its tickets separately. Or a payment of 100.00 has the lines 30.00 and "all". If the first is cancelled,
  * "all" must not grow from 70.00 to 100.00.
+ *
+ * <p>An unpaid line that was marked as handled is treated likewise, because its customer may have taken a voucher too. But its key is
+ * still free, so it causes only a warning, also for a line with that same key.
  */
 final class WithdrawnLines {
 
@@ -27,31 +35,36 @@ final class WithdrawnLines {
             "payment_id: another line for this payment was cancelled, and this line may include the cancelled amount;"
                     + " if money is still owed, refund it separately";
 
+    private static final List<LineVerdict> MAY_BE_OWED =
+            Stream.of(LineVerdict.values()).filter(LineVerdict::mayBeOwed).toList();
+
     /**
-     * A withdrawn line.
+     * A withdrawn or handled line.
      *
      * @param paymentId the caller's or the provider's id of its payment
      * @param key the line's key or a successor of it
      * @param separateKeys likewise the keys of the payment's other lines in the same file, such as an order's other tickets. Empty if the
      *     file only repeats a line that an earlier file has withdrawn
      */
-    record Line(long batchId, String paymentId, String key, Set<String> separateKeys) {
+    record Line(long batchId, String paymentId, String key, Set<String> separateKeys, boolean isWithdrawn) {
 
         boolean mayBeIncludedIn(BatchLine.Request other) {
-            return other.amountMinor() == null
-                    || OperationKeyGenerator.haveSameOccasionAndItem(other.key().value(), key);
+            return isWithdrawn
+                    && (other.amountMinor() == null
+                            || OperationKeyGenerator.haveSameOccasionAndItem(
+                                    other.key().value(), key));
         }
     }
 
     private WithdrawnLines() {}
 
     /**
-     * How many keys of a payment were withdrawn in other batches, and may be the same refund as the line with this key. The line gets
+     * How many keys of a payment were withdrawn or handled in other batches, and may be the same refund as the line with this key. The line gets
      * {@link LineWarning#LINE_WITHDRAWN} if there are any.
      */
     static int countPossibleRepeats(List<Line> ofPayment, long batchId, String key) {
         Set<String> separate = ofPayment.stream()
-                .filter(line -> line.separateKeys().contains(key))
+                .filter(line -> !line.key().equals(key) && line.separateKeys().contains(key))
                 .map(Line::key)
                 .collect(Collectors.toSet());
         return Math.toIntExact(ofPayment.stream()
@@ -61,10 +74,28 @@ final class WithdrawnLines {
                 .count());
     }
 
-    /** {@code wasPayable}: whether the check got as far as the line's payment, which it does not for a withdrawn key. */
-    private record Listed(long batchId, String paymentId, String key, boolean wasPayable) {}
+    /**
+     * @param wasPayable whether the check got as far as the line's payment, which it does not for a withdrawn key
+     * @param handledUntil null unless the line may be owed, and its batch is marked as handled
+     */
+    private record Listed(
+            long batchId,
+            String paymentId,
+            String key,
+            boolean wasPayable,
+            @Nullable Instant handledUntil) {
 
-    /** The withdrawn lines of these payments, in all of the caller's batches. Each id may be the caller's or the provider's. */
+        /** A refund that has failed since the mark is owed again. */
+        boolean isHandled(SuccessorKeys.Latest latest) {
+            Refund last = latest.lastRefund();
+            return handledUntil != null
+                    && wasPayable
+                    && latest.refund() == null
+                    && (last == null || !Objects.requireNonNull(last.closedAt()).isAfter(handledUntil));
+        }
+    }
+
+    /** The withdrawn and handled lines of these payments, in all of the caller's batches. Each id may be the caller's or the provider's. */
     static List<Line> read(Tx tx, String caller, Collection<String> paymentIds) {
         Set<Listed> listed = new HashSet<>(
                 readListed(tx, caller, "ix_batch_verdicts_payment", BATCH_VERDICTS.PAYMENT_ID, paymentIds));
@@ -80,13 +111,18 @@ final class WithdrawnLines {
         Map<String, Long> firstBatchByKey = listed.stream()
                 .collect(Collectors.toMap(line -> latest.apply(line).key(), Listed::batchId, Math::min));
         return listed.stream()
-                .filter(line -> latest.apply(line).isWithdrawn())
+                .filter(line -> latest.apply(line).isWithdrawn() || line.isHandled(latest.apply(line)))
                 .map(line -> {
                     String key = latest.apply(line).key();
                     boolean isOriginal = line.wasPayable() || Objects.equals(firstBatchByKey.get(key), line.batchId());
                     Set<String> keysInFile =
                             Objects.requireNonNull(keysByFileAndPayment.get(List.of(line.batchId(), line.paymentId())));
-                    return new Line(line.batchId(), line.paymentId(), key, isOriginal ? keysInFile : Set.of());
+                    return new Line(
+                            line.batchId(),
+                            line.paymentId(),
+                            key,
+                            isOriginal ? keysInFile : Set.of(),
+                            latest.apply(line).isWithdrawn());
                 })
                 .toList();
     }
@@ -97,7 +133,10 @@ final class WithdrawnLines {
                         BATCH_VERDICTS.BATCH_ID,
                         idColumn,
                         BATCH_VERDICTS.REFUND_KEY,
-                        DSL.field(BATCH_VERDICTS.PROVIDER.isNotNull()))
+                        DSL.field(BATCH_VERDICTS.PROVIDER.isNotNull()),
+                        DSL.when(
+                                BatchRows.IS_HANDLED.and(BATCH_VERDICTS.VERDICT.in(MAY_BE_OWED)),
+                                BATCHES.HANDLED_UNTIL))
                 .from(BATCH_VERDICTS.forceIndex(index))
                 .straightJoin(BATCHES)
                 .on(BATCHES.ID.eq(BATCH_VERDICTS.BATCH_ID))

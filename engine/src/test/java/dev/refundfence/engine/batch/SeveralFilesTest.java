@@ -76,7 +76,7 @@ class SeveralFilesTest {
         shop.runAndSend();
         assertThat(shop.batch(right).unhandledLines()).isOne();
 
-        shop.start(shop.checkedAgain(right, ANN), BOB);
+        shop.confirm(shop.checkedAgain(right, ANN), BOB, Set.of(LineWarning.LINE_WITHDRAWN));
         shop.runAndSend();
         assertThat(shop.sends()).isOne();
         assertThat(shop.batches.listWithUnhandledLines(Scope.ALL, 10)).isEmpty();
@@ -249,6 +249,64 @@ class SeveralFilesTest {
         assertThat(shop.sends()).isZero();
         assertThat(shop.lines(renamed)).extracting(LineResult::code).containsExactly(LineResult.NOT_CONFIRMED);
         assertThat(shop.batch(renamed).unhandledLines()).isOne();
+    }
+
+    @Test
+    void preview_stops_promising_a_line_whose_payment_has_a_newly_cancelled_line() {
+        long first = shop.checked(ANN, List.of(ticket("nov-1", 2_000L)));
+        long renamed = shop.checked(
+                ANN, List.of(ticket("november-1", 2_000L), carrying("november-2", "order-2", "debit-2", 3_000L)));
+
+        withdrawals.withdrawLine(Scope.ALL, first, 1, "ann", "voucher");
+        shop.checkUploads();
+
+        assertThat(shop.lines(renamed)).extracting(LineResult::code).containsExactly(LineResult.NOT_CONFIRMED, null);
+        assertThat(previewTotal(renamed)).isEqualTo(3_000);
+
+        withdrawals.withdrawLine(Scope.ALL, renamed, 1, "ann", "voucher");
+        assertThat(previewTotal(renamed)).isEqualTo(3_000);
+        shop.start(renamed, BOB);
+        shop.runAndSend();
+        assertThat(shop.sends()).isOne();
+    }
+
+    @Test
+    void preview_leaves_out_a_line_that_was_cancelled_during_its_check() {
+        long id = shop.upload(ANN, tickets(501));
+        shop.runner().checkUploadedBatches();
+
+        refunds.cancel(key("k-1"), Canceller.SHOP);
+        shop.checkUploads();
+
+        assertThat(previewTotal(id)).isEqualTo(500 * 1_500);
+    }
+
+    @Test
+    void line_that_was_marked_as_handled_needs_confirmation_in_every_other_file() {
+        long first = shop.approved(tickets(1));
+        shop.batches.cancel(first, ANN, "too early");
+        shop.runWithoutSends();
+        long waiting = shop.checkedAgain(first, ANN);
+
+        shop.batches.markHandled(Scope.ALL, first, "ann", 1, "took a voucher");
+        shop.checkUploads();
+
+        assertThat(previewTotal(waiting)).isZero();
+        long correction = shop.corrected(first, List.of(carrying("k-1", "order-1", "debit-1", 1_400L)));
+        shop.start(correction, BOB);
+        shop.runAndSend();
+        long again = shop.checkedAgain(correction, ANN);
+        shop.start(again, BOB);
+        shop.runAndSend();
+        assertThat(shop.sends()).isZero();
+
+        shop.confirm(shop.checkedAgain(again, ANN), BOB, Set.of(LineWarning.LINE_WITHDRAWN));
+        shop.runAndSend();
+        assertThat(shop.payouts("k-1")).isOne();
+    }
+
+    private long previewTotal(long id) {
+        return shop.reports.preview(id).totals().getFirst().amount().minor();
     }
 
     @Test

@@ -123,7 +123,8 @@ class UnpaidLinesTest {
         assertThat(shop.batches.markHandled(Scope.ALL, wrong, "ann", 11, "a corrected file follows"))
                 .isInstanceOf(Batches.CommandResult.Done.class);
 
-        long corrected = shop.approved(tickets(12));
+        long corrected = shop.checked(ANN, tickets(12));
+        shop.confirm(corrected, BOB);
         shop.runAndSend();
 
         assertThat(shop.outcomes(corrected)).containsOnly(entry(PAID, 11), entry(REJECTED, 1));
