@@ -309,7 +309,7 @@ class BatchPagesTest {
         assertThat(ann.open("/desk").text())
                 .contains(payment + ".csv has lines that were not refunded Lines not refunded: 2");
         assertThat(ann.open("/desk/batch/lines?verdict=REJECTED&id=" + tickets).text())
-                .contains("nobody confirmed that the refund is owed", "The file shows a refund or chargeback");
+                .contains("nobody has confirmed that the refund is owed", "The file shows a refund or chargeback");
 
         DeskClient.Page filling = ann.open("/desk/batch?id=" + tickets).send("/desk/batch/check-again");
         long again =
