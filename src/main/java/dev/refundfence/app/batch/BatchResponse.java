@@ -143,8 +143,8 @@ public record BatchResponse(
      * @param outcomes The number of lines with each outcome: {@code paid}, {@code waiting}, {@code needs_person}, {@code failed},
      *     {@code cancelled}, {@code withdrawn}, {@code rejected} and {@code skipped}.
      * @param needsPerson The number of lines that need an operator's decision, by cause.
-     * @param expectedEnd The estimated time when validation will finish, or when no more lines will be {@code waiting}. Present only while
-     *     lines are being validated or sent.
+     * @param expectedEnd The estimated time when validation will finish, or when the lines will have been sent, except those on hold.
+     *     Present only while lines are being validated or sent.
      * @param openRefunds The number of lines that were submitted and have not finished. After you pause or cancel the batch, only these can
      *     still be paid.
      */

@@ -419,7 +419,7 @@ final class BatchCheck {
             verdict.setAmountMinor(amountMinor);
             verdict.setVerdict(LineVerdict.ALREADY_REFUNDED);
             verdict.setMessage(
-                    "amount: the payment is already fully refunded or charged back, so this line is skipped");
+                    "amount: the payment was already fully refunded or charged back, so this line is skipped");
             return;
         }
         if (stored == null
@@ -430,7 +430,7 @@ final class BatchCheck {
             CheckedLine.markRejected(
                     verdict,
                     RejectionCode.BALANCE_RESERVED.word(),
-                    "amount: another refund for this payment is pending or may have failed;"
+                    "amount: another refund for this payment was pending or may have failed;"
                             + " check this batch again when that refund has finished");
             return;
         }
@@ -476,7 +476,7 @@ final class BatchCheck {
             CheckedLine.markRejected(
                     verdict,
                     RejectionCode.BALANCE_RESERVED.word(),
-                    "amount: \"all\" cannot be calculated while another refund for this payment is in progress or"
+                    "amount: \"all\" could not be calculated, because another refund for this payment was in progress or"
                             + " unconfirmed; specify the amount, or upload the line again later");
             return null;
         }

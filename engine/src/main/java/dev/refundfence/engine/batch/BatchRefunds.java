@@ -77,6 +77,17 @@ final class BatchRefunds {
         return REFUND_JOBS.BATCH_ID.eq(batchId).and(REFUND_JOBS.BATCH_STATUS.in(WAITING_FOR_PROVIDER));
     }
 
+    static boolean isInFlight(String status) {
+        return WAITING_FOR_PROVIDER.contains(status);
+    }
+
+    /** Whether the refund waits for something about its own payment, such as a dispute, and not for the provider or an operator. */
+    static boolean isOnHold(String status) {
+        return LineResult.Outcome.of(status) == LineResult.Outcome.WAITING
+                && !PENDING.equals(status)
+                && !isInFlight(status);
+    }
+
     /**
      * Cancels some of the refunds that cannot have been paid, and returns whether it cancelled any. The newest come first, because the
      * dispatcher sends the oldest first. In the same order, a slow cancel would arrive at each refund just after its send.

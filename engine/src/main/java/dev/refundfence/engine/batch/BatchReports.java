@@ -31,6 +31,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jooq.Condition;
@@ -152,13 +153,15 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
      *
      * @param lines how many lines have each outcome, including counts of zero; the sum is the batch's number of lines
      * @param needsPerson the lines of {@code NEEDS_PERSON} by cause, the most frequent first
-     * @param expectedEnd when no line will be waiting, at the last minute's pace; during the check, when that will end. Null unless lines
-     *     are being checked or sent
+     * @param onHold how many of the waiting lines cannot be sent until something changes, such as a dispute
+     * @param expectedEnd when the lines that are not on hold will be sent, at the last minute's pace; during the check, when that will end.
+     *     Null unless lines are being checked or sent
      */
     public record Progress(
             Batch batch,
             Map<LineResult.Outcome, Integer> lines,
             List<CauseCount> needsPerson,
+            int onHold,
             @Nullable Instant expectedEnd) {}
 
     /** How many lines wait for one cause, such as {@code review_insufficient_balance}; see {@link WaitingRefunds}. */
@@ -215,10 +218,17 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
                 .filter(group -> LineResult.Outcome.of(group.cause()) == LineResult.Outcome.NEEDS_PERSON)
                 .sorted(Comparator.comparingInt(CauseCount::lines).reversed())
                 .toList();
-        int waiting = lines.getOrDefault(LineResult.Outcome.WAITING, 0);
-        boolean isSending = waiting > 0 && row.getState() == BatchState.RUNNING;
-        Instant end = isSending ? expectedEnd(tx, row, waiting) : expectedEndOfCheck(tx, row);
-        return new Progress(Batch.of(row), lines, needsPerson, end);
+        int unsent = unaccepted + countLines(groups, BatchRefunds::isInFlight);
+        boolean isSending = unsent > 0 && row.getState() == BatchState.RUNNING;
+        Instant end = isSending ? expectedEnd(tx, row, unsent) : expectedEndOfCheck(tx, row);
+        return new Progress(Batch.of(row), lines, needsPerson, countLines(groups, BatchRefunds::isOnHold), end);
+    }
+
+    private static int countLines(List<CauseCount> groups, Predicate<String> hasCause) {
+        return groups.stream()
+                .filter(group -> hasCause.test(group.cause()))
+                .mapToInt(CauseCount::lines)
+                .sum();
     }
 
     private static @Nullable Instant expectedEndOfCheck(Tx tx, BatchesRecord row) {
@@ -364,13 +374,18 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
     static List<LineResult> toResults(Tx tx, BatchesRecord batch, List<CheckedLine> lines) {
         Map<String, SuccessorKeys.Latest> latest =
                 SuccessorKeys.findLatest(tx, batch.getCaller(), CheckedLine.refundKeys(lines));
+        Set<String> noLongerRefunded = LinesOwedAgain.readNoLongerRefunded(tx, batch, lines);
         return lines.stream()
-                .map(line -> toResult(batch, line, latest.get(line.refundKey())))
+                .map(line -> toResult(batch, line, latest.get(line.refundKey()), noLongerRefunded))
                 .toList();
     }
 
-    /** {@code latest} is null if the line has no valid key. */
-    static LineResult toResult(BatchesRecord batch, CheckedLine line, SuccessorKeys.@Nullable Latest latest) {
+    /** {@code latest} is null if the line has no valid key. {@code noLongerRefunded} is from {@link LinesOwedAgain}. */
+    static LineResult toResult(
+            BatchesRecord batch,
+            CheckedLine line,
+            SuccessorKeys.@Nullable Latest latest,
+            Set<String> noLongerRefunded) {
         BatchVerdictsRecord checked = line.checked();
         Refund refund = latest == null
                 ? null
@@ -406,6 +421,12 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
                 && batch.getReplacedBy() != null) {
             code = LineResult.REPLACED;
             message = Corrections.REPLACED_MESSAGE + batch.getReplacedBy();
+        } else if (line.verdict() == LineVerdict.ALREADY_REFUNDED
+                && noLongerRefunded.contains(checked.getPaymentId())) {
+            code = LineResult.NO_LONGER_REFUNDED;
+            message =
+                    "amount: this line was skipped because the payment was fully refunded, but money has come back since;"
+                            + " if it is still owed, refund it separately or upload the line again";
         } else if (latest != null && refund != null && line.verdict() != LineVerdict.DUPLICATE) {
             message = explainRefund(line, Objects.requireNonNull(latest.lastRefund()));
         }

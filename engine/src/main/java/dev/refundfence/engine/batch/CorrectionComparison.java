@@ -165,7 +165,7 @@ final class CorrectionComparison {
                 if (newer.replace(line)) {
                     continue;
                 }
-                var missing = new OlderLine(older.getId(), BatchReports.toResult(older, line, null));
+                var missing = new OlderLine(older.getId(), BatchReports.toResult(older, line, null, Set.of()));
                 boolean isUnusable =
                         line.verdict() == LineVerdict.REJECTED && line.checked().getProvider() == null;
                 if ((isUnusable || older.getLineCount().equals(correction.getLineCount()))
@@ -241,7 +241,7 @@ final class CorrectionComparison {
             if (line.verdict() == LineVerdict.LEFT_OUT || line.verdict() == LineVerdict.DUPLICATE) {
                 continue;
             }
-            LineResult now = BatchReports.toResult(version, line, null);
+            LineResult now = BatchReports.toResult(version, line, null, Set.of());
             Listed before = null;
             boolean isLookalike = false;
             // Oldest first: a line whose key an earlier version has is no fix of a later version's line.

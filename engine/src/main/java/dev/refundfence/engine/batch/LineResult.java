@@ -67,6 +67,9 @@ public record LineResult(
     /** The code of a line that was to be checked again, but whose content was erased before. */
     public static final String LINE_ERASED = "line_erased";
 
+    /** The code of a line that was skipped as already refunded, if some of that money has come back since. */
+    public static final String NO_LONGER_REFUNDED = "no_longer_refunded";
+
     /** False if the line has no valid key, or shares it with another line or refund. Such a line cannot be withdrawn. */
     public boolean hasOwnKey() {
         return key != null && !sharesKey(verdict, code);
@@ -75,6 +78,10 @@ public record LineResult(
     /** Whether the line was not submitted because a corrected file replaced its batch. */
     public boolean isReplaced() {
         return REPLACED.equals(code);
+    }
+
+    public boolean isNoLongerRefunded() {
+        return NO_LONGER_REFUNDED.equals(code);
     }
 
     static boolean sharesKey(LineVerdict verdict, @Nullable String code) {

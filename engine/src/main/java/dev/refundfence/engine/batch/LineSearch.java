@@ -51,7 +51,7 @@ public record LineSearch(Transactions transactions) {
     private static final int MAX_INDEX_ENTRIES = 1_000;
 
     /**
-     * At most 50 lines of started batches, the newest batch first. A refund that several files list appears once.
+     * At most 50 lines of batches that are started or await their start, the newest batch first. A refund that several files list appears once.
      *
      * @param isComplete false if more lines may match
      */
@@ -203,7 +203,10 @@ public record LineSearch(Transactions transactions) {
                 ranges.stream().flatMap(List::stream).distinct().toList();
         Set<Long> batchIds = candidates.stream().map(Position::batchId).collect(Collectors.toSet());
         Map<Long, BatchesRecord> batches = tx.selectFrom(BATCHES.forceIndex("PRIMARY"))
-                .where(BATCHES.ID.in(batchIds), BATCHES.STARTED_AT.isNotNull(), isWantedBatch)
+                .where(BATCHES.ID.in(batchIds), isWantedBatch)
+                .and(BATCHES.STARTED_AT
+                        .isNotNull()
+                        .or(BATCHES.STATE.eq(BatchState.CHECKED).and(BATCHES.OUTDATED_BY.isNull())))
                 .fetchMap(BATCHES.ID);
         List<Position> matches = candidates.stream()
                 .filter(position -> batches.containsKey(position.batchId()))
@@ -254,7 +257,8 @@ public record LineSearch(Transactions transactions) {
             for (Line line : lines) {
                 found.add(line.toFoundLine(
                         latest.get(line.row().refundKey()),
-                        listings.get(line.row().key())));
+                        listings.get(line.row().key()),
+                        LinesOwedAgain.readNoLongerRefunded(tx, line.batch(), List.of(line.row()))));
             }
         });
         found.sort(Comparator.comparingLong((FoundLine it) -> -it.batch().id())
@@ -305,7 +309,9 @@ public record LineSearch(Transactions transactions) {
     private record Line(BatchesRecord batch, CheckedLine row) {
 
         /** {@code latest} is null if the line has no valid key, and {@code current} also if no started batch lists that key. */
-        FoundLine toFoundLine(SuccessorKeys.@Nullable Latest latest, @Nullable Listing current) {
+        FoundLine toFoundLine(
+                SuccessorKeys.@Nullable Latest latest, @Nullable Listing current, Set<String> noLongerRefunded) {
+            LineResult result = BatchReports.toResult(batch, row, latest, noLongerRefunded);
             Refund refund = latest == null ? null : latest.lastRefund();
             Refund own = refund != null && isRequestedBy(refund) ? refund : null;
             Position replacement = findReplacement(current);
@@ -321,10 +327,11 @@ public record LineSearch(Transactions transactions) {
                 status = Status.DROPPED;
             } else if (refund == null && isWaiting()) {
                 status = batch.getState() == BatchState.PAUSED ? Status.PAUSED : Status.WAITING;
+            } else if (result.isNoLongerRefunded()) {
+                status = Status.NO_LONGER_REFUNDED;
             } else {
                 status = statusWithoutRefund(isKeyTaken);
             }
-            LineResult result = BatchReports.toResult(batch, row, latest);
             return new FoundLine(
                     Batch.of(batch),
                     result,

@@ -13,6 +13,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import org.jooq.Condition;
 import org.jooq.Field;
 import org.jooq.impl.DSL;
 
@@ -43,17 +45,30 @@ final class LinesOwedAgain {
 
     /** By payment id, when external money last came back since the upload. Only for skipped lines whose payment has a balance again. */
     static Map<String, Instant> read(Tx tx, BatchesRecord batch, List<CheckedLine> lines) {
+        return read(tx, batch, lines, OUTFLOWS.JOB_ID.isNull());
+    }
+
+    /** The payments of skipped lines that are no longer refunded in full. Our own returned refunds count too, although they have their own inbox items. */
+    static Set<String> readNoLongerRefunded(Tx tx, BatchesRecord batch, List<CheckedLine> lines) {
+        return read(tx, batch, lines, DSL.noCondition()).keySet();
+    }
+
+    private static Map<String, Instant> read(
+            Tx tx, BatchesRecord batch, List<CheckedLine> lines, Condition whichMoney) {
         List<String> paymentIds = lines.stream()
                 .filter(line -> line.verdict() == LineVerdict.ALREADY_REFUNDED)
                 .map(line -> line.checked().getPaymentId())
                 .toList();
+        if (paymentIds.isEmpty()) {
+            return Map.of();
+        }
         Field<Instant> last = DSL.max(OUTFLOWS.REVERSED_AT);
         return tx.select(OUTFLOWS.PAYMENT_ID, last)
                 .from(OUTFLOWS.forceIndex("ix_outflows_payment"))
                 .straightJoin(PAYMENTS)
                 .on(PAYMENTS.CALLER.eq(OUTFLOWS.CALLER), PAYMENTS.PAYMENT_ID.eq(OUTFLOWS.PAYMENT_ID))
                 .where(OUTFLOWS.CALLER.eq(batch.getCaller()), OUTFLOWS.PAYMENT_ID.in(paymentIds))
-                .and(OUTFLOWS.JOB_ID.isNull())
+                .and(whichMoney)
                 .and(OUTFLOWS.REVERSED_AT.gt(batch.getCreatedAt()))
                 .and(PAYMENTS.REFUNDED_MINOR.plus(PAYMENTS.EXTERNAL_MINOR).lt(PAYMENTS.CAPTURED_MINOR))
                 .groupBy(OUTFLOWS.PAYMENT_ID)

@@ -71,9 +71,9 @@ public final class RejectionMessages {
         String message = switch (code) {
             case BALANCE_RESERVED ->
                 "amount: only " + left
-                        + " is refundable right now, because another refund is awaiting approval, review or"
-                        + " confirmation by the provider. Upload the line again once that refund is resolved";
-            default -> "amount: only " + left + " of the payment is refundable. Lower the amount, or delete the line";
+                        + " was refundable, because another refund was awaiting approval, review or confirmation"
+                        + " by the provider. If that refund has finished and money is still owed, check the batch again";
+            default -> "amount: only " + left + " of the payment was refundable. Lower the amount, or delete the line";
         };
         return new Rejected(code, message);
     }

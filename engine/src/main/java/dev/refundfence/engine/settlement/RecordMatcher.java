@@ -11,6 +11,7 @@ import dev.refundfence.engine.db.Tx;
 import dev.refundfence.engine.schema.tables.records.OutflowsRecord;
 import dev.refundfence.engine.settlement.Statement.InBooks;
 import dev.refundfence.engine.types.OutflowKind;
+import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.SettlementLine;
 import dev.refundfence.refund.RefundState;
 import java.time.Instant;
@@ -130,9 +131,14 @@ record RecordMatcher(Tx tx, String provider, String account) {
     /** Presents a registered payment's outflow as a refund that we did not send. {@code inFile} is used if the outflow has no amount. */
     static Refund toExternalRefund(OutflowsRecord row, Money inFile) {
         Outflow outflow = Outflows.toOutflow(row);
-        String state = outflow.isConfirmed()
-                ? "succeeded"
-                : outflow.lowersBalance() ? row.getState().word() : "failed";
+        boolean hasComeBack = outflow.kind() == OutflowKind.REFUND
+                && row.getCountedAt() != null
+                && outflow.status().proven() == ReportedRefund.Status.FAILED;
+        String state = switch (row.getState()) {
+            case CONFIRMED -> RefundState.SUCCEEDED.word();
+            case REPORTED -> row.getState().word();
+            case REVERSED -> (hasComeBack ? RefundState.RETURNED : RefundState.FAILED).word();
+        };
         Money amount = Objects.requireNonNullElse(outflow.amount(), inFile);
         return new Refund(
                 new InBooks(row.getCaller(), null, row.getPaymentId(), state, amount),

@@ -226,6 +226,10 @@ class BatchReadsTest {
         deliverWebhook(byHand);
         shop.countUnpaidLines();
         assertThat(shop.batch(id).unhandledLines()).isOne();
+        assertThat(shop.lines(id)).extracting(LineResult::code).containsExactly(LineResult.NO_LONGER_REFUNDED);
+        assertThat(shop.engine().lineSearch.find(Scope.ALL, new FoundLine.Position(id, 1)))
+                .map(FoundLine::status)
+                .contains(FoundLine.Status.NO_LONGER_REFUNDED);
 
         shop.start(shop.checkedAgain(id, ANN), BatchFixture.BOB);
         shop.sendTo(provider);

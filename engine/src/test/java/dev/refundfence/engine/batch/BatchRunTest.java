@@ -144,6 +144,19 @@ class BatchRunTest {
     }
 
     @Test
+    void batch_whose_last_refund_is_on_hold_has_no_expected_end() {
+        String payment = shop.store.payment();
+        long id = shop.approved(List.of(line("held", payment, 2_000L)));
+        shop.store.disputes.setDisputed(SHOP, payment, true);
+        assertThat(shop.reports.progress(id).expectedEnd()).isNotNull();
+
+        shop.runAndSend();
+
+        assertThat(shop.reports.progress(id).onHold()).isOne();
+        assertThat(shop.reports.progress(id).expectedEnd()).isNull();
+    }
+
+    @Test
     void paused_provider_stops_new_lines_from_queueing() {
         long id = approvedAndPastItsTrial(tickets(30));
         limitTo(1);

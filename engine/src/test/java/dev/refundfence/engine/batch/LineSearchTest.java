@@ -72,7 +72,7 @@ class LineSearchTest {
     @Test
     void line_status_follows_batch_status() {
         long id = checked(JANE);
-        assertThat(keysFoundBy("jane")).isEmpty();
+        assertThat(keysFoundBy("jane")).containsExactly("k-1");
         assertThat(status(id, 1)).isEqualTo(Status.NOT_APPROVED);
 
         fixture.start(id, BOB);

@@ -52,7 +52,7 @@ final class BatchBadges {
                 message("line_status." + status.word()),
                 switch (status) {
                     case WAITING -> "busy";
-                    case PAUSED, NOT_CONFIRMED, DROPPED, CANCELLED -> "warn";
+                    case PAUSED, NOT_CONFIRMED, DROPPED, CANCELLED, NO_LONGER_REFUNDED -> "warn";
                     case REJECTED -> "bad";
                     case REQUESTED, NOT_APPROVED, REPLACED, WITHDRAWN, ALREADY_REFUNDED, LEFT_OUT -> "";
                 });
@@ -65,6 +65,9 @@ final class BatchBadges {
         }
         if (line.isReplaced()) {
             return new Badge(message("batch.line_replaced"), "");
+        }
+        if (line.isNoLongerRefunded()) {
+            return new Badge(message("line_status.no_longer_refunded"), "warn");
         }
         if (isRejected(line)) {
             return new Badge(message("verdict.rejected"), "bad");

@@ -198,6 +198,7 @@ class BatchPagesController {
                         "chart", new BatchChart(progress, reports.chartPoints(batch.id(), PLOT_STEPS), expectedEnd))
                 .addObject("totals", totals)
                 .addObject("openRefunds", reports.countOpenRefunds(batch.id()))
+                .addObject("onHold", progress.onHold())
                 .addObject("pausedProviders", pausedProviders)
                 .addObject(
                         "groups",

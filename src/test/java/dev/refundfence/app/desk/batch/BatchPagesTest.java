@@ -179,7 +179,8 @@ class BatchPagesTest {
     void operator_must_confirm_again_to_cancel_a_batch_that_has_just_started() {
         check();
         DeskClient.Page confirmation = ann.open("/desk/batch/cancel?id=" + id);
-        assertThat(bob.open(page).send("/desk/batch/approve").text()).contains("0 of 1 refunded", "Expected to finish");
+        assertThat(bob.open(page).send("/desk/batch/approve").text())
+                .contains("0 of 1 refunded", "Sending is expected to finish");
 
         DeskClient.Page again = confirmation.send("/desk/batch/cancel", "reason", "wrong file");
         assertThat(again.text()).contains("started after you opened the page", "Will not be refunded");

@@ -131,6 +131,21 @@ class StatementTest {
     }
 
     @Test
+    void dashboard_refund_that_came_back_after_the_file_was_written_is_in_our_records() throws SQLException {
+        book("bounced", "failed", TEN_EUROS, 3);
+        fixture.sql.sql("""
+                INSERT INTO outflows (provider, provider_account, kind, reference, caller, payment_id, source, state, proven,
+                    amount_minor, currency, counted_at, reversed_at)
+                SELECT provider, provider_account, 'refund', 're_by_hand', caller, payment_id, 'lookup', 'reversed', 'failed',
+                    1000, 'EUR', created_at, UTC_TIMESTAMP(6)
+                FROM refund_jobs WHERE provider = 'cards' AND operation_key = 'bounced'""").update();
+
+        long file = upload(refund("txn_by_hand", "by_hand", 3));
+
+        assertThat(differences(file, "by_hand")).isEmpty();
+    }
+
+    @Test
     void unknown_refund_is_no_longer_flagged_once_the_provider_reverses_it() {
         long paid = upload(refund("txn_out", "undone", 2));
         assertThat(differences(paid, "undone")).containsExactly("not_in_books open");
