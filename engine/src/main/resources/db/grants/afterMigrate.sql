@@ -18,10 +18,10 @@ GRANT SELECT, INSERT ON `${schema}`.captures TO ${accounts};
 GRANT SELECT, INSERT, UPDATE (sha256, state, pause, note, line_count, checked_lines, accepted_lines, runner, runner_until,
     totals, needs_approval, digest, approved_by, started_at, on_trial, changed_by, changed_at, ended_at,
     unhandled_lines, check_retry_at, confirmed_warnings, source_line, needs_count, handled_until,
-    corrects_id, replaced_by, outdated_by, was_handled, updated_lines), DELETE ON `${schema}`.batches TO ${accounts};
+    corrects_id, replaced_by, outdated_by, updated_lines), DELETE ON `${schema}`.batches TO ${accounts};
 GRANT SELECT, INSERT, DELETE ON `${schema}`.batch_lines TO ${accounts};
 GRANT SELECT, INSERT, DELETE ON `${schema}`.waiting_files TO ${accounts};
-GRANT SELECT, INSERT, UPDATE (verdict, code, message, warnings, payment_id, waiting_at, fixed_in_batch, fixed_in_line) ON `${schema}`.batch_verdicts TO ${accounts};
+GRANT SELECT, INSERT, UPDATE (verdict, code, message, warnings, payment_id, waiting_at, fixed_in_batch, fixed_in_line, handled_at) ON `${schema}`.batch_verdicts TO ${accounts};
 GRANT SELECT, INSERT ON `${schema}`.provider_observations TO ${accounts};
 GRANT SELECT, INSERT, UPDATE (lines_done, progress_at, stored_at, compared_at, open_differences, count_due_at) ON `${schema}`.settlement_files TO ${accounts};
 GRANT SELECT, INSERT ON `${schema}`.settlement_lines TO ${accounts};

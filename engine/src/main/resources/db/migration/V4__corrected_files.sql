@@ -3,7 +3,6 @@
 -- For an export: its occasion, its column mapping as JSON, and the waiting file that it was read from at the desk.
 -- corrects_id: the batch that this one replaces when it is approved. replaced_by: the correction that has replaced this one.
 -- outdated_by: a newer batch with one of this one's keys, which started first. This batch can then no longer start.
--- was_handled: whether the batch was already marked as handled when it was replaced.
 -- updated_lines: how far a preview has been compared with the lines that were withdrawn since its check; NULL if that is not due.
 ALTER TABLE batches
     ADD COLUMN occasion     VARCHAR(100) NULL,
@@ -12,15 +11,16 @@ ALTER TABLE batches
     ADD COLUMN corrects_id  BIGINT       NULL,
     ADD COLUMN replaced_by  BIGINT       NULL,
     ADD COLUMN outdated_by  BIGINT       NULL,
-    ADD COLUMN was_handled  BOOLEAN      NOT NULL DEFAULT FALSE,
     ADD COLUMN updated_lines INT         NULL;
 
 -- fixed_in_batch, fixed_in_line: the line of a later version that has taken over this line under another key.
 -- seen_withdrawn: how many withdrawn lines of the payment the preview warned of.
+-- handled_at: when an operator marked this unpaid line as handled.
 ALTER TABLE batch_verdicts
     ADD COLUMN fixed_in_batch BIGINT NULL,
     ADD COLUMN fixed_in_line  INT NULL,
-    ADD COLUMN seen_withdrawn INT NULL;
+    ADD COLUMN seen_withdrawn INT NULL,
+    ADD COLUMN handled_at     DATETIME(6) NULL;
 
 -- GROUP BY makes MySQL read the subquery before it changes the table.
 /* [jooq ignore start] */

@@ -9,7 +9,6 @@ import dev.refundfence.engine.schema.tables.records.BatchesRecord;
 import dev.refundfence.engine.types.BatchPauseReason;
 import dev.refundfence.engine.types.BatchState;
 import java.util.List;
-import org.jooq.Condition;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
@@ -20,13 +19,6 @@ final class BatchRows {
     private static final JsonMapper JSON =
             JsonMapper.builderWithJackson2Defaults().build();
     private static final int MAX_TEXT_LENGTH = 500;
-
-    /**
-     * Selects the batches whose unpaid lines an operator has marked as handled. A mark that came with or after a correction covers only the
-     * lines that the correction has dropped, so it does not count.
-     */
-    static final Condition IS_HANDLED =
-            BATCHES.HANDLED_UNTIL.isNotNull().and(BATCHES.REPLACED_BY.isNull().or(BATCHES.WAS_HANDLED.isTrue()));
 
     private BatchRows() {}
 

@@ -430,9 +430,7 @@ public record Batches(Transactions transactions, Cancellations cancellations, Op
                         RejectionReason.WRONG_STATE,
                         "the unpaid lines have changed since you loaded them; reload and review them first");
             }
-            row.setUnhandledLines(0);
-            row.setHandledUntil(count.lastEndedAt());
-            row.update();
+            UnpaidLines.markHandled(tx, row, count);
             auditIfByOperator(tx, row, operator, OperatorActions.Kind.HANDLE_BATCH, reason);
             return null;
         });

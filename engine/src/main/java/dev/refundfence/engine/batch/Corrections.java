@@ -188,8 +188,6 @@ final class Corrections {
             }
             String note = "replaced by batch " + correction.getId();
             older.setNeedsCount(true);
-            older.setWasHandled(
-                    older.getReplacedBy() == null ? older.getHandledUntil() != null : older.getWasHandled());
             older.setReplacedBy(correction.getId());
             storeFixedLines(tx, older, comparison);
             Instant unpaidUntil = comparison.lastUnpaidAt(older.getId());

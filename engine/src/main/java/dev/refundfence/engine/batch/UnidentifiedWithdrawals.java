@@ -117,8 +117,9 @@ final class UnidentifiedWithdrawals {
                 BATCHES.ID
                         .in(versions)
                         .or(BATCHES.CREATED_AT.gt(batch.getCreatedAt().minus(LOOK_BACK))));
+        Condition isHandled = BATCHES.HANDLED_UNTIL.isNotNull().and(BATCH_VERDICTS.HANDLED_AT.isNotNull());
         return tx.fetch(selectUnidentified(isNear, LineVerdict.WITHDRAWN)
-                        .unionAll(selectUnidentified(isNear.and(BatchRows.IS_HANDLED), LineVerdict.REJECTED)))
+                        .unionAll(selectUnidentified(isNear.and(isHandled), LineVerdict.REJECTED)))
                 .into(BATCH_LINES)
                 .intoGroups(BATCH_LINES.BATCH_ID);
     }

@@ -1,6 +1,10 @@
 package dev.refundfence.engine.batch;
 
+import static dev.refundfence.engine.schema.Tables.BATCH_VERDICTS;
+
+import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.db.Tx;
 import dev.refundfence.engine.refund.Refund;
 import dev.refundfence.engine.schema.tables.records.BatchesRecord;
 import dev.refundfence.engine.types.LineVerdict;
@@ -10,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,10 +39,16 @@ record UnpaidLines(Transactions transactions, BatchesRecord batch) {
     /**
      * What one or all chunks hold.
      *
+     * @param positions the {@link LineResult#line} of each unpaid line
      * @param hasOpenRefund whether a line's refund is open, and so may still end unpaid
      * @param lastEndedAt when the last of the unpaid lines' refunds ended; the batch's upload if they have none
      */
-    record Count(int lines, boolean hasOpenRefund, Instant lastEndedAt) {}
+    record Count(List<Integer> positions, boolean hasOpenRefund, Instant lastEndedAt) {
+
+        int lines() {
+            return positions.size();
+        }
+    }
 
     /** {@code endedAt}: when the line's refund ended unpaid; the batch's upload if it has no such refund. */
     record Unpaid(CheckedLine line, Instant endedAt) {}
@@ -45,18 +56,31 @@ record UnpaidLines(Transactions transactions, BatchesRecord batch) {
     private record Chunk(List<Unpaid> unpaid, boolean hasOpenRefund) {}
 
     Count count() {
-        int lines = 0;
+        List<Integer> positions = new ArrayList<>();
         boolean hasOpenRefund = false;
         Instant lastEndedAt = batch.getCreatedAt();
         for (int after = 0; after < batch.getLineCount(); after += LINES_PER_CHUNK) {
             Chunk chunk = readChunk(after);
-            lines += chunk.unpaid().size();
             hasOpenRefund |= chunk.hasOpenRefund();
             for (Unpaid unpaid : chunk.unpaid()) {
+                positions.add(unpaid.line().checked().getLine());
                 lastEndedAt = unpaid.endedAt().isAfter(lastEndedAt) ? unpaid.endedAt() : lastEndedAt;
             }
         }
-        return new Count(lines, hasOpenRefund, lastEndedAt);
+        return new Count(positions, hasOpenRefund, lastEndedAt);
+    }
+
+    /** Marks the counted lines of a locked batch. They leave the inbox, and {@link WithdrawnLines} warns other files of them. */
+    static void markHandled(Tx tx, BatchesRecord locked, Count count) {
+        count.positions().stream()
+                .gather(Gatherers.windowFixed(LINES_PER_CHUNK))
+                .forEach(chunk -> tx.update(BATCH_VERDICTS)
+                        .set(BATCH_VERDICTS.HANDLED_AT, DatabaseClock.NOW)
+                        .where(BATCH_VERDICTS.BATCH_ID.eq(locked.getId()), BATCH_VERDICTS.LINE.in(chunk))
+                        .execute());
+        locked.setUnhandledLines(0);
+        locked.setHandledUntil(count.lastEndedAt());
+        locked.update();
     }
 
     /** The unpaid ones among the next {@link #LINES_PER_CHUNK} lines. */

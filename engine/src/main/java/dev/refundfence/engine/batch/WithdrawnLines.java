@@ -5,7 +5,6 @@ import static dev.refundfence.engine.schema.Tables.BATCH_VERDICTS;
 
 import dev.refundfence.engine.db.Tx;
 import dev.refundfence.engine.refund.Refund;
-import dev.refundfence.engine.types.LineVerdict;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.HashSet;
@@ -15,7 +14,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jooq.Field;
 import org.jooq.Records;
 import org.jooq.impl.DSL;
@@ -34,9 +32,6 @@ final class WithdrawnLines {
     static final String MESSAGE =
             "payment_id: another line for this payment was cancelled, and this line may include the cancelled amount;"
                     + " if money is still owed, refund it separately";
-
-    private static final List<LineVerdict> MAY_BE_OWED =
-            Stream.of(LineVerdict.values()).filter(LineVerdict::mayBeOwed).toList();
 
     /**
      * A withdrawn or handled line.
@@ -76,22 +71,21 @@ final class WithdrawnLines {
 
     /**
      * @param wasPayable whether the check got as far as the line's payment, which it does not for a withdrawn key
-     * @param handledUntil null unless the line may be owed, and its batch is marked as handled
+     * @param handledAt null unless an operator has marked the line as handled
      */
     private record Listed(
             long batchId,
             String paymentId,
             String key,
             boolean wasPayable,
-            @Nullable Instant handledUntil) {
+            @Nullable Instant handledAt) {
 
         /** A refund that has failed since the mark is owed again. */
         boolean isHandled(SuccessorKeys.Latest latest) {
             Refund last = latest.lastRefund();
-            return handledUntil != null
-                    && wasPayable
+            return handledAt != null
                     && latest.refund() == null
-                    && (last == null || !Objects.requireNonNull(last.closedAt()).isAfter(handledUntil));
+                    && (last == null || !Objects.requireNonNull(last.closedAt()).isAfter(handledAt));
         }
     }
 
@@ -134,9 +128,7 @@ final class WithdrawnLines {
                         idColumn,
                         BATCH_VERDICTS.REFUND_KEY,
                         DSL.field(BATCH_VERDICTS.PROVIDER.isNotNull()),
-                        DSL.when(
-                                BatchRows.IS_HANDLED.and(BATCH_VERDICTS.VERDICT.in(MAY_BE_OWED)),
-                                BATCHES.HANDLED_UNTIL))
+                        BATCH_VERDICTS.HANDLED_AT)
                 .from(BATCH_VERDICTS.forceIndex(index))
                 .straightJoin(BATCHES)
                 .on(BATCHES.ID.eq(BATCH_VERDICTS.BATCH_ID))

@@ -305,6 +305,42 @@ class SeveralFilesTest {
         assertThat(shop.payouts("k-1")).isOne();
     }
 
+    @Test
+    void marking_lines_as_handled_does_not_stop_those_that_a_newer_batch_has_taken_over() {
+        long first = shop.approved(tickets(2));
+        shop.batches.cancel(first, ANN, "wrong file");
+        shop.approved(tickets(1));
+        shop.countUnpaidLines();
+
+        shop.batches.markHandled(Scope.ALL, first, "ann", 1, "the second customer took a voucher");
+        shop.runAndSend();
+
+        assertThat(shop.payouts("k-1")).isOne();
+    }
+
+    @Test
+    void handled_line_is_protected_even_if_its_payment_was_unknown() {
+        long first = shop.approved(List.of(BatchFixture.line("k-1", "order-1", 1_500L)));
+        shop.runWithoutSends();
+        shop.batches.markHandled(Scope.ALL, first, "ann", 1, "took a voucher");
+
+        assertThat(shop.lines(shop.checked(ANN, tickets(1))))
+                .extracting(LineResult::warnings)
+                .containsExactly(Set.of(LineWarning.LINE_WITHDRAWN));
+    }
+
+    @Test
+    void handled_line_is_protected_even_if_a_correction_has_dropped_it() {
+        long wrong = shop.checked(ANN, tickets(2));
+        shop.start(shop.corrected(wrong, tickets(1)), BOB);
+        shop.runAndSend();
+        shop.batches.markHandled(Scope.ALL, wrong, "ann", 1, "took a voucher");
+
+        assertThat(shop.lines(shop.checked(ANN, tickets(3))))
+                .extracting(LineResult::warnings)
+                .containsExactly(Set.of(), Set.of(LineWarning.LINE_WITHDRAWN), Set.of());
+    }
+
     private long previewTotal(long id) {
         return shop.reports.preview(id).totals().getFirst().amount().minor();
     }

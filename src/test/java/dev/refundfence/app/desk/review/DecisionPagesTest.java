@@ -102,7 +102,9 @@ class DecisionPagesTest {
                 .contains("already received €15.00 back from this payment", "Chargeback dp-" + refund);
         assertThat(proposal.send(APPROVE).text())
                 .contains(
-                        APPLIED, "payouts for the same purchase covered it", "Closed, because the customer was refunded")
+                        APPLIED,
+                        "payouts for the same purchase covered it",
+                        "Closed, because the customer was refunded")
                 .doesNotContain("Refund the difference");
         String key = desk.key(refund).operationKey().value();
         assertThat(ann.open("/desk/find?state=paid_another_way&sums=all").text())
