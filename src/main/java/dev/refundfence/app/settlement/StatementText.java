@@ -79,7 +79,8 @@ public record StatementText(PrintWriter out, JsonNode statement) {
         if (open > 0) {
             printLine(open + (open == 1 ? " difference is open." : " differences are open."));
         } else if (awaited > 0) {
-            printLine(awaited + (awaited == 1 ? " refund is" : " refunds are") + " not yet in any settlement file.");
+            printLine(awaited + (awaited == 1 ? " refund or return is" : " refunds or returns are")
+                    + " not yet in any settlement file.");
         } else {
             printLine("No open differences.");
         }

@@ -179,6 +179,11 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
         });
     }
 
+    /** How many lines have the code {@link LineResult#EARLIER_MONEY_RETURNED}. */
+    public int countLinesWithReturns(long id) {
+        return transactions.read(tx -> LinesOwedAgain.countLinesWithReturns(tx, fetchBatchRow(tx, id)));
+    }
+
     private Map<String, Long> dailyLimitLeft(Tx tx, BatchesRecord row) {
         Map<String, Long> before =
                 row.getState() == BatchState.CHECKED ? limits.leftForBulkToday(tx, row.getCaller()) : Map.of();
@@ -374,18 +379,18 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
     static List<LineResult> toResults(Tx tx, BatchesRecord batch, List<CheckedLine> lines) {
         Map<String, SuccessorKeys.Latest> latest =
                 SuccessorKeys.findLatest(tx, batch.getCaller(), CheckedLine.refundKeys(lines));
-        Set<String> noLongerRefunded = LinesOwedAgain.readNoLongerRefunded(tx, batch, lines);
+        Set<String> paymentsWithReturns = LinesOwedAgain.readPaymentsWithReturns(tx, batch, lines);
         return lines.stream()
-                .map(line -> toResult(batch, line, latest.get(line.refundKey()), noLongerRefunded))
+                .map(line -> toResult(batch, line, latest.get(line.refundKey()), paymentsWithReturns))
                 .toList();
     }
 
-    /** {@code latest} is null if the line has no valid key. {@code noLongerRefunded} is from {@link LinesOwedAgain}. */
+    /** {@code latest} is null if the line has no valid key. {@code paymentsWithReturns} is from {@link LinesOwedAgain}. */
     static LineResult toResult(
             BatchesRecord batch,
             CheckedLine line,
             SuccessorKeys.@Nullable Latest latest,
-            Set<String> noLongerRefunded) {
+            Set<String> paymentsWithReturns) {
         BatchVerdictsRecord checked = line.checked();
         Refund refund = latest == null
                 ? null
@@ -422,11 +427,11 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
             code = LineResult.REPLACED;
             message = Corrections.REPLACED_MESSAGE + batch.getReplacedBy();
         } else if (line.verdict() == LineVerdict.ALREADY_REFUNDED
-                && noLongerRefunded.contains(checked.getPaymentId())) {
-            code = LineResult.NO_LONGER_REFUNDED;
+                && paymentsWithReturns.contains(checked.getPaymentId())) {
+            code = LineResult.EARLIER_MONEY_RETURNED;
             message =
                     "amount: this line was skipped because the payment was fully refunded, but money has come back since;"
-                            + " if it is still owed, refund it separately or upload the line again";
+                            + " if it is still owed, refund it separately";
         } else if (latest != null && refund != null && line.verdict() != LineVerdict.DUPLICATE) {
             message = explainRefund(line, Objects.requireNonNull(latest.lastRefund()));
         }

@@ -51,7 +51,7 @@ public record FoundLine(
         /** The whole payment had already gone back to the customer when the line was checked. */
         ALREADY_REFUNDED,
         /** The line was skipped as already refunded, but some of that money has come back since. */
-        NO_LONGER_REFUNDED,
+        EARLIER_MONEY_RETURNED,
         /** The line asks for no refund, or repeats an earlier line of a batch that has not been started. */
         LEFT_OUT
     }

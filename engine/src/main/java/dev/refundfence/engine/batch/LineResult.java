@@ -68,7 +68,7 @@ public record LineResult(
     public static final String LINE_ERASED = "line_erased";
 
     /** The code of a line that was skipped as already refunded, if some of that money has come back since. */
-    public static final String NO_LONGER_REFUNDED = "no_longer_refunded";
+    public static final String EARLIER_MONEY_RETURNED = "earlier_money_returned";
 
     /** False if the line has no valid key, or shares it with another line or refund. Such a line cannot be withdrawn. */
     public boolean hasOwnKey() {
@@ -80,8 +80,8 @@ public record LineResult(
         return REPLACED.equals(code);
     }
 
-    public boolean isNoLongerRefunded() {
-        return NO_LONGER_REFUNDED.equals(code);
+    public boolean hasEarlierMoneyReturned() {
+        return EARLIER_MONEY_RETURNED.equals(code);
     }
 
     static boolean sharesKey(LineVerdict verdict, @Nullable String code) {

@@ -258,7 +258,7 @@ public record LineSearch(Transactions transactions) {
                 found.add(line.toFoundLine(
                         latest.get(line.row().refundKey()),
                         listings.get(line.row().key()),
-                        LinesOwedAgain.readNoLongerRefunded(tx, line.batch(), List.of(line.row()))));
+                        LinesOwedAgain.readPaymentsWithReturns(tx, line.batch(), List.of(line.row()))));
             }
         });
         found.sort(Comparator.comparingLong((FoundLine it) -> -it.batch().id())
@@ -310,8 +310,8 @@ public record LineSearch(Transactions transactions) {
 
         /** {@code latest} is null if the line has no valid key, and {@code current} also if no started batch lists that key. */
         FoundLine toFoundLine(
-                SuccessorKeys.@Nullable Latest latest, @Nullable Listing current, Set<String> noLongerRefunded) {
-            LineResult result = BatchReports.toResult(batch, row, latest, noLongerRefunded);
+                SuccessorKeys.@Nullable Latest latest, @Nullable Listing current, Set<String> paymentsWithReturns) {
+            LineResult result = BatchReports.toResult(batch, row, latest, paymentsWithReturns);
             Refund refund = latest == null ? null : latest.lastRefund();
             Refund own = refund != null && isRequestedBy(refund) ? refund : null;
             Position replacement = findReplacement(current);
@@ -327,8 +327,8 @@ public record LineSearch(Transactions transactions) {
                 status = Status.DROPPED;
             } else if (refund == null && isWaiting()) {
                 status = batch.getState() == BatchState.PAUSED ? Status.PAUSED : Status.WAITING;
-            } else if (result.isNoLongerRefunded()) {
-                status = Status.NO_LONGER_REFUNDED;
+            } else if (result.hasEarlierMoneyReturned()) {
+                status = Status.EARLIER_MONEY_RETURNED;
             } else {
                 status = statusWithoutRefund(isKeyTaken);
             }

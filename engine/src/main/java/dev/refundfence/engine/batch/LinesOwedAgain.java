@@ -45,11 +45,34 @@ final class LinesOwedAgain {
 
     /** By payment id, when external money last came back since the upload. Only for skipped lines whose payment has a balance again. */
     static Map<String, Instant> read(Tx tx, BatchesRecord batch, List<CheckedLine> lines) {
-        return read(tx, batch, lines, OUTFLOWS.JOB_ID.isNull());
+        return read(
+                tx,
+                batch,
+                lines,
+                OUTFLOWS.JOB_ID
+                        .isNull()
+                        .and(PAYMENTS.REFUNDED_MINOR
+                                .plus(PAYMENTS.EXTERNAL_MINOR)
+                                .lt(PAYMENTS.CAPTURED_MINOR)));
     }
 
-    /** The payments of skipped lines that are no longer refunded in full. Our own returned refunds count too, although they have their own inbox items. */
-    static Set<String> readNoLongerRefunded(Tx tx, BatchesRecord batch, List<CheckedLine> lines) {
+    /** How many of the batch's skipped lines are among {@link #readPaymentsWithReturns}. */
+    static int countLinesWithReturns(Tx tx, BatchesRecord batch) {
+        return tx.fetchCount(
+                BATCH_VERDICTS.forceIndex("ix_batch_verdicts_verdict"),
+                BATCH_VERDICTS.BATCH_ID.eq(batch.getId()),
+                BATCH_VERDICTS.VERDICT.eq(LineVerdict.ALREADY_REFUNDED),
+                DSL.exists(DSL.selectOne()
+                        .from(OUTFLOWS.forceIndex("ix_outflows_payment"))
+                        .where(OUTFLOWS.CALLER.eq(batch.getCaller()), OUTFLOWS.PAYMENT_ID.eq(BATCH_VERDICTS.PAYMENT_ID))
+                        .and(OUTFLOWS.REVERSED_AT.gt(batch.getCreatedAt()))));
+    }
+
+    /**
+     * The payments of skipped lines for which any money has come back since the upload. Unlike {@link #read}, this includes our own refunds,
+     * which have their own inbox items, and payments that were refunded anew.
+     */
+    static Set<String> readPaymentsWithReturns(Tx tx, BatchesRecord batch, List<CheckedLine> lines) {
         return read(tx, batch, lines, DSL.noCondition()).keySet();
     }
 
@@ -70,7 +93,6 @@ final class LinesOwedAgain {
                 .where(OUTFLOWS.CALLER.eq(batch.getCaller()), OUTFLOWS.PAYMENT_ID.in(paymentIds))
                 .and(whichMoney)
                 .and(OUTFLOWS.REVERSED_AT.gt(batch.getCreatedAt()))
-                .and(PAYMENTS.REFUNDED_MINOR.plus(PAYMENTS.EXTERNAL_MINOR).lt(PAYMENTS.CAPTURED_MINOR))
                 .groupBy(OUTFLOWS.PAYMENT_ID)
                 .fetchMap(OUTFLOWS.PAYMENT_ID, last);
     }

@@ -125,6 +125,12 @@ public record Situations(Transactions transactions, ReviewStates reviewStates) {
                                 && refund.state() == RefundState.FAILED
                                 && !facts.isWaived()
                                 && !isHandledWith(batch, refund);
+                    case LEFT_UNPAID_BY_BATCH ->
+                        batch != null
+                                && refund.state() == RefundState.CANCELLED
+                                && refund.failureCode() != null
+                                && !facts.isWaived()
+                                && !isHandledWith(batch, refund);
                     case DECLARED -> facts.books().isDeclaredEarlierRefund(facts.refund());
                     case HAS_PROVIDER_FIELDS -> refund.hasProviderFields();
                     case REPLACES_ITEM -> refund.replacesItem();

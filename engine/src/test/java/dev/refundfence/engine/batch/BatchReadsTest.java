@@ -220,22 +220,25 @@ class BatchReadsTest {
         long id = shop.approved(List.of(line("ticket", "order-1", null)));
         shop.runAndSend();
         assertThat(shop.batch(id).unhandledLines()).isZero();
+        assertThat(shop.reports.countLinesWithReturns(id)).isZero();
 
         byHand.status = ReportedRefund.Status.FAILED;
         refunded.clear();
         deliverWebhook(byHand);
         shop.countUnpaidLines();
         assertThat(shop.batch(id).unhandledLines()).isOne();
-        assertThat(shop.lines(id)).extracting(LineResult::code).containsExactly(LineResult.NO_LONGER_REFUNDED);
+        assertThat(shop.lines(id)).extracting(LineResult::code).containsExactly(LineResult.EARLIER_MONEY_RETURNED);
         assertThat(shop.engine().lineSearch.find(Scope.ALL, new FoundLine.Position(id, 1)))
                 .map(FoundLine::status)
-                .contains(FoundLine.Status.NO_LONGER_REFUNDED);
+                .contains(FoundLine.Status.EARLIER_MONEY_RETURNED);
 
         shop.start(shop.checkedAgain(id, ANN), BatchFixture.BOB);
         shop.sendTo(provider);
         shop.runAndSend();
         assertThat(shop.batches.listWithUnhandledLines(Scope.ALL, 10)).isEmpty();
         assertThat(shop.store.rows.job(shop.job("ticket")).getState()).isEqualTo(RefundState.SUCCEEDED);
+        assertThat(shop.lines(id)).extracting(LineResult::code).containsExactly(LineResult.EARLIER_MONEY_RETURNED);
+        assertThat(shop.reports.countLinesWithReturns(id)).isOne();
     }
 
     private void deliverWebhook(DashboardProvider.Refund refund) {

@@ -25,6 +25,7 @@ import dev.refundfence.engine.books.Payment;
 import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.refund.LockedRefund;
 import dev.refundfence.engine.refund.UnclaimedRefund;
+import dev.refundfence.engine.situation.rules.NextStep;
 import dev.refundfence.engine.types.LineVerdict;
 import dev.refundfence.engine.types.WaitsFor;
 import dev.refundfence.provider.ReportedRefund;
@@ -100,6 +101,17 @@ class UnpaidLinesTest {
             assertThat(line.verdict()).isEqualTo(LineVerdict.READY);
             assertThat(line.key()).matches(OperationKey::isValid).isNotIn(longKey, longKey + ":again");
         });
+    }
+
+    @Test
+    void refund_that_was_cancelled_with_its_batch_leads_to_the_batch_until_that_is_handled() {
+        long id = shop.cancelledWithItsFirstLinesQueued(tickets(1));
+        var situations = shop.store.engine.situations;
+        assertThat(situations.find(Scope.ALL, BatchFixture.key("k-1")).next()).isEqualTo(NextStep.SEE_BATCH);
+
+        shop.batches.markHandled(Scope.ALL, id, "ann", 1, "took a voucher");
+
+        assertThat(situations.find(Scope.ALL, BatchFixture.key("k-1")).next()).isEqualTo(NextStep.NONE);
     }
 
     @Test

@@ -52,7 +52,7 @@ final class BatchBadges {
                 message("line_status." + status.word()),
                 switch (status) {
                     case WAITING -> "busy";
-                    case PAUSED, NOT_CONFIRMED, DROPPED, CANCELLED, NO_LONGER_REFUNDED -> "warn";
+                    case PAUSED, NOT_CONFIRMED, DROPPED, CANCELLED, EARLIER_MONEY_RETURNED -> "warn";
                     case REJECTED -> "bad";
                     case REQUESTED, NOT_APPROVED, REPLACED, WITHDRAWN, ALREADY_REFUNDED, LEFT_OUT -> "";
                 });
@@ -66,8 +66,8 @@ final class BatchBadges {
         if (line.isReplaced()) {
             return new Badge(message("batch.line_replaced"), "");
         }
-        if (line.isNoLongerRefunded()) {
-            return new Badge(message("line_status.no_longer_refunded"), "warn");
+        if (line.hasEarlierMoneyReturned()) {
+            return new Badge(message("line_status.earlier_money_returned"), "warn");
         }
         if (isRejected(line)) {
             return new Badge(message("verdict.rejected"), "bad");

@@ -218,6 +218,7 @@ class BatchPagesController {
                         "payments",
                         preview.totals().stream().mapToInt(Total::payments).sum())
                 .addObject("duration", preview.duration())
+                .addObject("returned", reports.countLinesWithReturns(id))
                 .addObject("limitLeft", preview.dailyLimitLeft())
                 .addObject(
                         "payable",

@@ -42,7 +42,7 @@ public enum InboxStep implements LowerCaseEnum {
                     REFUND_REST,
                     REMIND_CUSTOMER,
                     ASK_SHOP_TO_REFUND -> CONTACT;
-            case RESOLVE_CASE, SETTLE_PAYOUT, NOTHING_LEFT, CONFIGURE_PROVIDER, SEE_NEW_REFUND -> CHECK;
+            case RESOLVE_CASE, SETTLE_PAYOUT, NOTHING_LEFT, CONFIGURE_PROVIDER, SEE_NEW_REFUND, SEE_BATCH -> CHECK;
             case CHECK_OTHER_MONEY, CONFIRM_OTHER_MONEY -> CHECK_FIRST;
             case AWAIT_DISPUTE -> HELD;
             case ADD_FUNDS -> TOP_UP;

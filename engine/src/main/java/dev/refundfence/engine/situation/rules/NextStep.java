@@ -13,6 +13,8 @@ public enum NextStep implements LowerCaseEnum {
     WAIT_FOR_OTHER_MONEY(null),
     REMIND_CUSTOMER(null),
     ASK_SELLER(null),
+    /** The refund's batch can retry its line, or mark it as handled. */
+    SEE_BATCH(null),
     END_RECOVERY_MODE(null),
     CONFIGURE_PROVIDER(null),
     /** The refund had provider fields, which a refund at the desk cannot repeat. */

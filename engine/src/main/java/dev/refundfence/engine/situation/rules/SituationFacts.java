@@ -54,6 +54,8 @@ public record SituationFacts(
         BATCH_CANCELLED,
         /** Its batch lists it as an unpaid line, so it has no inbox item of its own. */
         LISTED_BY_BATCH,
+        /** It was cancelled with its batch, or rejected by an operator, and nobody has said that its line is no longer owed. */
+        LEFT_UNPAID_BY_BATCH,
         /** Another system made it, and the caller only told us of it. */
         DECLARED,
         HAS_PROVIDER_FIELDS,

@@ -172,13 +172,20 @@ record StepRules(SituationFacts facts, MoneyStatus status) {
                         : ifRefundable(NextStep.REFUND_ANEW);
             case RETURNED -> ifRefundable(NextStep.REFUND_AFTER_RETURN);
             case ENDED_AND_DISPUTED -> ifRefundable(NextStep.REFUND_AFTER_DISPUTE);
-            case CANCELLED -> facts.needsFollowUp() ? ifRefundable(NextStep.REFUND_ANEW) : NextStep.NONE;
+            case CANCELLED -> stepOfCancelled();
             case PARTLY_PAID -> stepOfPartlyPaid();
             case PARTLY_REPLACED -> ifRefundable(NextStep.REFUND_REST);
             // For example, somebody has refunded the difference without starting from this refund, so it is still
             // listed.
             default -> facts.needsFollowUp() ? NextStep.CHECK_OTHER_MONEY : NextStep.NONE;
         };
+    }
+
+    private NextStep stepOfCancelled() {
+        if (facts.needsFollowUp()) {
+            return ifRefundable(NextStep.REFUND_ANEW);
+        }
+        return facts.has(Mark.LEFT_UNPAID_BY_BATCH) ? NextStep.SEE_BATCH : NextStep.NONE;
     }
 
     private NextStep stepOfPartlyPaid() {
