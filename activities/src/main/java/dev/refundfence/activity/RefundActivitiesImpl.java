@@ -108,15 +108,16 @@ public record RefundActivitiesImpl(
 
     @Override
     public CallReport send(Fence fence, Permits permits) {
-        return StepRunner.run(
-                "send", () -> permitBalances.runWithPermits(permits, () -> steps.call(fence, NextAction.SEND)));
+        return StepRunner.run("send", () -> call(fence, permits, NextAction.SEND));
     }
 
     @Override
     public CallReport reconcile(Fence fence, Permits permits) {
-        return StepRunner.run(
-                "reconcile",
-                () -> permitBalances.runWithPermits(permits, () -> steps.call(fence, NextAction.RECONCILE)));
+        return StepRunner.run("reconcile", () -> call(fence, permits, NextAction.RECONCILE));
+    }
+
+    private CallReport call(Fence fence, Permits permits, NextAction kind) {
+        return Heartbeats.during(() -> permitBalances.runWithPermits(permits, () -> steps.call(fence, kind)));
     }
 
     @Override

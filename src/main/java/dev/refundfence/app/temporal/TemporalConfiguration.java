@@ -128,6 +128,8 @@ class TemporalConfiguration {
                             orDefault(given.getMaxConcurrentWorkflowTaskPollers(), WORKFLOW_POLLERS))
                     .setMaxConcurrentActivityTaskPollers(
                             orDefault(given.getMaxConcurrentActivityTaskPollers(), ACTIVITY_POLLERS))
+                    // By default, a heartbeat may be held back until shortly before its timeout.
+                    .setMaxHeartbeatThrottleInterval(Duration.ofSeconds(5))
                     // The default of one second fails healthy tasks on a cold or busy machine.
                     .setDefaultDeadlockDetectionTimeout(Duration.ofSeconds(10).toMillis())
                     // Not for activities: a database round trip costs more on a virtual thread.

@@ -25,26 +25,36 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Kills, freezes and stops a real application process around the send activity, and repeats that activity with Temporal's own commands.
- * The provider ignores idempotency keys and sends no webhooks, so every second send pays twice. Unlike {@link CrashIT}, these tests shorten
+ * The provider sends no webhooks. In the first round it ignores idempotency keys, so every second send pays twice. Unlike {@link CrashIT}, these tests shorten
  * no lease and terminate no run: the application has to recover by itself.
  */
 @Tag("service")
 @Tag("long")
 @Tag("crashes")
+@ParameterizedClass(name = "the provider honors keys: {0}")
+@ValueSource(booleans = {false, true})
 class SendActivityIT {
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+    private static Path folders;
+
+    @Parameter
+    private boolean honorsKeys;
+
     private static Path folder;
 
     private static FakeStripe stripe;
@@ -55,17 +65,22 @@ class SendActivityIT {
     private static RefundProbe probe;
     private static HeldRefunds held;
 
-    @BeforeAll
-    static void start() throws IOException {
+    @BeforeParameterizedClassInvocation
+    static void start(boolean honorsKeys) throws IOException {
+        folder = Files.createDirectory(folders.resolve("keys-" + honorsKeys));
         stripe = new FakeStripe();
-        stripe.violate(ContractViolation.IGNORES_KEYS);
+        if (!honorsKeys) {
+            stripe.violate(ContractViolation.IGNORES_KEYS);
+        }
         pausePoints = new PausePointServer();
         stack = Stack.start(
                 Progress.printingTo(System.out),
                 StackPlan.temporary(folder)
                         .withoutLedger()
                         .with(stripe.environment("stripe"))
-                        .with("REFUNDS_PROVIDERS_STRIPE_CONTRACT_KEY_LIFE", "0s")
+                        .with("REFUNDS_PROVIDERS_STRIPE_CONTRACT_KEY_LIFE", honorsKeys ? "1d" : "0s")
+                        // Only the rule for a dead worker can resend this soon.
+                        .with("REFUNDS_PROVIDERS_STRIPE_CONTRACT_VISIBILITY_DELAY", honorsKeys ? "1h" : "100ms")
                         .with("REFUNDS_PROVIDERS_STRIPE_CONTRACT_MAX_IN_FLIGHT", "20s")
                         .with("REFUNDS_PROVIDERS_STRIPE_READ_TIMEOUT", "8s")
                         .with(ProcessLogs.SETTING, "debug")
@@ -79,7 +94,7 @@ class SendActivityIT {
         assumeFalse(stack.temporal().isEmbedded(), "needs a real Temporal server");
     }
 
-    @AfterAll
+    @AfterParameterizedClassInvocation
     static void stop() throws IOException {
 
         shop.close();
@@ -235,7 +250,7 @@ class SendActivityIT {
         return refunds;
     }
 
-    private static void assertOutcomes(String fault, List<Refund> refunds) {
+    private void assertOutcomes(String fault, List<Refund> refunds) {
         refunds.forEach(refund -> probe.awaitRest(refund.key()));
         shop.awaitIdle();
         for (Refund refund : refunds) {
@@ -249,12 +264,15 @@ class SendActivityIT {
                     shop.attempts(refund.key()));
         }
         assertThat(refunds).as("paid twice").noneMatch(refund -> held.timesPaid(refund) > 1);
-        assertThat(refunds).allSatisfy(SendActivityIT::assertOutcome);
+        assertThat(refunds).allSatisfy(this::assertOutcome);
         assertThat(shop.differences()).isEmpty();
     }
 
-    private static void assertOutcome(Refund refund) {
+    private void assertOutcome(Refund refund) {
         String state = shop.state(refund.key());
+        if (honorsKeys) {
+            assertThat(state).isNotEqualTo("manual_review");
+        }
         assertThat(state).isIn(allowedStates(refund));
         assertThat(held.timesPaid(refund)).isEqualTo(state.equals("succeeded") ? 1 : 0);
         if (state.equals("manual_review")) {

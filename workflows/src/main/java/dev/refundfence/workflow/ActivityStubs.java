@@ -21,6 +21,8 @@ final class ActivityStubs {
 
     private static final Duration MIN_CALL_TIMEOUT = Duration.ofSeconds(1);
 
+    // A worker that is silent for this long counts as dead. If it is not, its response is still stored.
+    private static final Duration HEARTBEAT_TIMEOUT = Duration.ofSeconds(15);
     // A longer delay between retries uses a durable timer, which does not occupy a worker.
     private static final Duration LOCAL_RETRY_THRESHOLD = Duration.ofMillis(500);
 
@@ -34,14 +36,14 @@ final class ActivityStubs {
     private ActivityStubs() {}
 
     /**
-     * Returns the stub for {@code send} and {@code reconcile}, which are regular activities without retries. They time out when the claim's
-     * {@code lease} expires. The lease is longer than any provider call.
+     * Returns the stub for {@code send} and {@code reconcile}, which are regular activities without retries. They time out when the claim's {@code lease} expires, or sooner if their worker's heartbeats stop. The lease is longer than any provider call.
      */
     static RefundActivities providerCall(String summary, Duration lease) {
         return Workflow.newActivityStub(
                 RefundActivities.class,
                 ActivityOptions.newBuilder()
                         .setScheduleToCloseTimeout(Collections.max(List.of(lease, MIN_CALL_TIMEOUT)))
+                        .setHeartbeatTimeout(HEARTBEAT_TIMEOUT)
                         .setRetryOptions(
                                 RetryOptions.newBuilder().setMaximumAttempts(1).build())
                         .setSummary(OperatorText.oneLine(summary))

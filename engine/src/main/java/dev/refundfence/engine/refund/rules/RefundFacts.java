@@ -154,6 +154,12 @@ public record RefundFacts(
                         .equals(sends.getFirst());
     }
 
+    /** Whether the latest send that may have arrived has no result at all, because its worker died or froze. A timeout is a result. */
+    boolean wasLastSendAbandoned() {
+        List<Call> sends = sendsThatMayHaveArrived();
+        return !sends.isEmpty() && sends.getLast().outcome() == null;
+    }
+
     public boolean isLatestCallNotFound() {
         return !calls.isEmpty() && calls.getLast().isLookupWithOutcome(OutcomeKind.NOT_FOUND);
     }

@@ -421,8 +421,15 @@ public final class RefundPolicy {
 
     private Decision onUnknown(Unknown unknown) {
         return switch (facts.action()) {
-            // A lookup before the end of the visibility delay may find nothing even though the refund was paid.
-            case SEND -> lookUpAfter(contract.lookup().visibilityDelay(), "outcome unknown: " + unknown.why());
+            // A lookup before the end of the visibility delay may find nothing even though the refund was paid. After a
+            // crash
+            // it is still worth making, because the provider has shown no sign of trouble.
+            case SEND ->
+                lookUpAfter(
+                        facts.wasLastSendAbandoned()
+                                ? Duration.ZERO
+                                : contract.lookup().visibilityDelay(),
+                        "outcome unknown: " + unknown.why());
             case RECONCILE -> onInconclusiveLookup("the lookup was inconclusive: " + unknown.why());
         };
     }
@@ -487,7 +494,13 @@ public final class RefundPolicy {
             return onDeclinedButMayBePaid("declined");
         }
         if (!absenceCheck.isConfirmed()) {
-            // The refund may not be visible yet, and a resend now could pay twice.
+            // This "not found" proves nothing. The resend is safe only because the provider remembers the key.
+            if (facts.wasLastSendAbandoned()
+                    && isResendAllowedNow()
+                    && resendOrReview(text) instanceof Reschedule again) {
+                return again;
+            }
+            // The refund may not be visible yet.
             return lookUpAfter(absenceCheck.untilNextLookup(now), text + "; more lookups are needed to confirm this");
         }
         // Enough lookups have found nothing, but a resend is safe only while the provider still remembers the key.

@@ -384,6 +384,13 @@ enum PolicyRow {
             lookup waits for the visibility delay | send 0 unknown | unknown | usual | 1 | reschedule reconcile 60.0s
             after a send that never started       | claim-send 0 | unknown | usual | 1 | reschedule reconcile 60.0s
             """),
+    ABANDONED_SEND(
+            "Unknown",
+            "The worker died or froze during the send. We look the refund up at once.",
+            "reschedule reconcile",
+            """
+            no result was stored | send 0 - | unknown | usual | 15 | reschedule reconcile 0.0s
+            """),
     UNKNOWN_LOOKUP(
             "Unknown",
             "A lookup got no clear response. The lookup is retried with backoff.",
@@ -451,13 +458,23 @@ enum PolicyRow {
             "Our request may have reached the provider, but a lookup found no refund. We repeat the lookup to be sure.",
             "reschedule reconcile",
             """
-            lookup came before the visibility delay          | send 0 -, lookup 30 not_found | not_found | usual | 31 | reschedule reconcile 29.0s
+            lookup came before the visibility delay          | send 0 unknown, lookup 30 not_found | not_found | usual | 31 | reschedule reconcile 29.0s
+            worker died, and the provider guarantees nothing | send 0 -, lookup 30 not_found | not_found | no-guarantee | 31 | reschedule reconcile 29.0s
+            worker died, and its resend timed out            | send 0 -, lookup 15 not_found, send 16 unknown, lookup 77 not_found | not_found | usual | 78 | reschedule reconcile 300.0s
             exactly at the visibility delay                  | send 0 unknown, lookup 60 not_found, lookup 360 not_found | not_found | usual | 361 | reschedule reconcile 300.0s
             too few lookups                                  | send 0 unknown, lookup 60.000001 not_found | not_found | usual | 61 | reschedule reconcile 300.0s
             too few lookups over a long enough period        | send 0 unknown, lookup 61 not_found, lookup 361 not_found | not_found | three-lookups | 361 | reschedule reconcile 1.0s
             enough lookups over too short a period           | send 0 unknown, lookup 60.000001 not_found, lookup 360 not_found | not_found | usual | 361 | reschedule reconcile 1.0s
             count restarts after a resend                    | send 0 unknown, lookup 61 not_found, lookup 361 not_found, send 400 unknown, lookup 461 not_found | not_found | usual | 462 | reschedule reconcile 300.0s
             count restarts after a resend that never arrived | send 0 unknown, lookup 61 not_found, send 400 not_sent, lookup 461 not_found | not_found | usual | 462 | reschedule reconcile 300.0s
+            """),
+    NOT_FOUND_AFTER_CRASH(
+            "NotFound",
+            "The worker died or froze during the send, and a lookup found no refund. The provider still remembers the idempotency key, so we resend without more lookups.",
+            "reschedule send",
+            """
+            first lookup after a crash | send 0 -, lookup 15 not_found | not_found | usual | 16 | reschedule send 1.0s
+            second crash               | send 0 -, lookup 15 not_found, send 17 -, lookup 32 not_found | not_found | usual | 33 | reschedule send 33.0s
             """),
     NOT_FOUND_WITHOUT_LOOKUP(
             "NotFound",
