@@ -208,7 +208,8 @@ public final class Engine {
         lowBalances = new LowBalances(transactions);
 
         claims = new Claims(transactions, providers, settings.workerName, settings.lease);
-        fencedCalls = new FencedCalls(transactions, providers, settings.maxDelayAfterClaim);
+        fencedCalls =
+                new FencedCalls(transactions, providers, settings.maxDelayAfterClaim, admissions::noteSendPickedUp);
         fencedWrites = new FencedWrites(transactions, settings.workerName, providers);
         paymentReader = new PaymentReader(providers, evidenceInbox);
         providerCall = new ProviderCall(

@@ -113,7 +113,7 @@ final class AdmissionRound {
                 && !dueQueues.isEmpty()
                 && dueQueues.stream().allMatch(queue -> queue.lane() == Lane.BULK);
         provider.skipping.allowUntilNextRound(
-                maySkipQueue ? Unclaimed.MAX_COUNT - selection.unclaimed.count() : 0, singleMayPassBulk);
+                maySkipQueue ? selection.unclaimed.roomToSkipQueue() : 0, singleMayPassBulk);
         for (Work work : selection.admitted) {
             if (work instanceof Lookup lookUp) {
                 provider.subjectsInFlight.add(lookUp.subject());

@@ -133,6 +133,11 @@ public final class Admissions implements RateLimiter {
         return admitted;
     }
 
+    /** A worker has picked up a send this long after its claim. The provider must be configured. See {@link StartWindow}. */
+    public void noteSendPickedUp(String provider, Duration sinceClaim) {
+        Objects.requireNonNull(providers.get(provider)).startWindow.noteDelay(sinceClaim);
+    }
+
     /** Whether the last round found due work, which may still be waiting for the rate limit. */
     public boolean hadDueWork() {
         return hadDueWork;

@@ -21,6 +21,7 @@ final class ProviderState {
     final WorkQueue.RoundRobin roundRobin = new WorkQueue.RoundRobin();
     final DueWork dueWork = new DueWork(this);
     final QueueSkipping skipping = new QueueSkipping(this);
+    final StartWindow startWindow = new StartWindow();
     final Set<String> subjectsInFlight = ConcurrentHashMap.newKeySet();
     volatile long lookupsPausedUntilNanos = System.nanoTime();
 

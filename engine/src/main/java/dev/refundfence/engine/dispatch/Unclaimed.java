@@ -1,5 +1,6 @@
 package dev.refundfence.engine.dispatch;
 
+import static dev.refundfence.engine.schema.Tables.REFUND_ATTEMPTS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.core.NextAction;
@@ -7,14 +8,23 @@ import dev.refundfence.engine.db.Tx;
 import dev.refundfence.engine.dispatch.rules.TokenBucket;
 import dev.refundfence.engine.types.Lane;
 import dev.refundfence.refund.Permits;
+import dev.refundfence.refund.RefundState;
 import java.math.BigDecimal;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.jooq.Condition;
+import org.jooq.Field;
+import org.jooq.Table;
 import org.jooq.impl.DSL;
 
-/** The admitted refunds that no worker has claimed yet: their number, their permits, and how many are sends of single refunds. */
-record Unclaimed(int count, int permits, int singleSends) {
+/**
+ * The admitted refunds that no worker has claimed yet, and the room for more.
+ *
+ * @param singleSends how many sends of single refunds are admitted, or are claimed and have not started
+ * @param windowRoom how many more refunds fit into the {@link StartWindow}; may be negative
+ */
+record Unclaimed(int count, int permits, int singleSends, int windowRoom) {
 
     // If Temporal stalls and then resumes, all admitted refunds are sent at once. To keep that burst small, admissions
     // that no worker has claimed may hold only this many seconds of the rate limit: 15 permits at 25 requests a second.
@@ -30,23 +40,55 @@ record Unclaimed(int count, int permits, int singleSends) {
     private static final Condition IS_SINGLE_SEND =
             REFUND_JOBS.NEXT_ACTION.eq(NextAction.SEND).and(REFUND_JOBS.BULK.isFalse());
 
+    // An older claim that has not started its call probably belongs to a dead worker, and must not hold up others.
+    private static final Duration MAX_TIME_IN_WINDOW = Duration.ofSeconds(15);
+
     static Unclaimed read(Tx tx, ProviderState provider, List<WorkQueue> queues, Instant now) {
-        if (queues.stream().noneMatch(queue -> queue.lane() == Lane.ADMITTED)) {
-            return new Unclaimed(0, 0, 0);
+        // A claimed refund is in the lane of lookups, for the case that its lease expires.
+        if (queues.stream().noneMatch(queue -> queue.lane() == Lane.ADMITTED || queue.lane() == Lane.LOOKUP)) {
+            return new Unclaimed(0, 0, 0, provider.startWindow.sizeFor(0));
         }
-        return tx.select(
-                        DSL.count(),
-                        DSL.coalesce(DSL.sum(REFUND_JOBS.PERMITS), DSL.inline(BigDecimal.ZERO)),
-                        DSL.count(DSL.when(IS_SINGLE_SEND, DSL.inline(1))))
+        Condition isOfAccount =
+                REFUND_JOBS.PROVIDER.eq(provider.name).and(REFUND_JOBS.PROVIDER_ACCOUNT.eq(provider.account));
+        Field<Integer> singleSends = DSL.count(DSL.when(IS_SINGLE_SEND, DSL.inline(1)));
+        Table<?> starting = DSL.select(DSL.count().as("claims"), singleSends.as("singles"))
+                .from(REFUND_JOBS.forceIndex("ix_refund_jobs_provider_state"))
+                .straightJoin(REFUND_ATTEMPTS.forceIndex("PRIMARY"))
+                .on(REFUND_ATTEMPTS.JOB_ID.eq(REFUND_JOBS.ID), REFUND_ATTEMPTS.ATTEMPT.eq(REFUND_JOBS.ATTEMPT))
+                .where(isOfAccount, REFUND_JOBS.STATE.eq(RefundState.RUNNING))
+                .and(REFUND_ATTEMPTS.CALLED_AT.isNull())
+                .and(REFUND_ATTEMPTS.CLAIMED_AT.gt(now.minus(MAX_TIME_IN_WINDOW)))
+                .asTable("starting");
+        Table<?> admitted = DSL.select(
+                        DSL.count().as("refunds"),
+                        DSL.coalesce(DSL.sum(REFUND_JOBS.PERMITS), DSL.inline(BigDecimal.ZERO))
+                                .as("permits"),
+                        singleSends.as("singles"))
                 .from(REFUND_JOBS.forceIndex("ix_refund_jobs_queue"))
-                .where(REFUND_JOBS.PROVIDER.eq(provider.name), REFUND_JOBS.PROVIDER_ACCOUNT.eq(provider.account))
-                .and(REFUND_JOBS.LANE.eq(Lane.ADMITTED))
-                .and(REFUND_JOBS.DUE_AT.gt(now))
-                .fetchSingle(row -> new Unclaimed(row.value1(), row.value2().intValue(), row.value3()));
+                .where(isOfAccount, REFUND_JOBS.LANE.eq(Lane.ADMITTED), REFUND_JOBS.DUE_AT.gt(now))
+                .asTable("admitted");
+        return tx.select(admitted.fields())
+                .select(starting.fields())
+                .from(admitted, starting)
+                .fetchSingle(row -> {
+                    int count = row.get(0, int.class);
+                    int inWindow = count + row.get(3, int.class);
+                    return new Unclaimed(
+                            count,
+                            row.get(1, int.class),
+                            row.get(2, int.class) + row.get(4, int.class),
+                            provider.startWindow.sizeFor(inWindow) - inWindow);
+                });
+    }
+
+    /** How many more refunds may skip the queue before the next round. */
+    int roomToSkipQueue() {
+        return Math.min(MAX_COUNT - count, windowRoom);
     }
 
     Unclaimed plus(Lane lane, Permits more) {
-        return new Unclaimed(count + 1, permits + more.count(), singleSends + (lane == Lane.SINGLE ? 1 : 0));
+        return new Unclaimed(
+                count + 1, permits + more.count(), singleSends + (lane == Lane.SINGLE ? 1 : 0), windowRoom - 1);
     }
 
     boolean hasRoomFor(Lane lane, TokenBucket bucket) {
@@ -54,7 +96,8 @@ record Unclaimed(int count, int permits, int singleSends) {
     }
 
     boolean hasRoomForAnother(TokenBucket bucket) {
-        return count < ALWAYS_ALLOWED_UNCLAIMED
-                || (count < MAX_COUNT && permits < MAX_UNCLAIMED_RATE_LIMIT_SECONDS * bucket.perSecond());
+        return windowRoom > 0
+                && (count < ALWAYS_ALLOWED_UNCLAIMED
+                        || (count < MAX_COUNT && permits < MAX_UNCLAIMED_RATE_LIMIT_SECONDS * bucket.perSecond()));
     }
 }

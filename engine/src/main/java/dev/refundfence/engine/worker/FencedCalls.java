@@ -1,10 +1,12 @@
 package dev.refundfence.engine.worker;
 
 import static dev.refundfence.engine.schema.Tables.PAYMENTS;
+import static dev.refundfence.engine.schema.Tables.REFUND_ATTEMPTS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.books.rules.Backoff;
+import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.MetricEvent;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.evidence.CallResults;
@@ -30,6 +32,7 @@ import dev.refundfence.refund.Fence;
 import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.TransactionResult;
 import java.time.Duration;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import org.jooq.Record;
 import org.jspecify.annotations.Nullable;
@@ -58,9 +61,18 @@ public final class FencedCalls {
     private final ProviderDirectory providers;
 
     private final Duration maxClaimToCallDelay;
+    private final BiConsumer<String, Duration> onSendPickedUp;
 
-    /** {@code maxClaimToCallDelay}: how long after its claim a call may still start. */
-    public FencedCalls(Transactions transactions, ProviderDirectory providers, Duration maxClaimToCallDelay) {
+    /**
+     * @param maxClaimToCallDelay how long after its claim a call may still start
+     * @param onSendPickedUp gets the provider of each send, and how long after its claim a worker began to prepare it
+     */
+    public FencedCalls(
+            Transactions transactions,
+            ProviderDirectory providers,
+            Duration maxClaimToCallDelay,
+            BiConsumer<String, Duration> onSendPickedUp) {
+        this.onSendPickedUp = onSendPickedUp;
 
         this.transactions = transactions;
         this.providers = providers;
@@ -79,7 +91,10 @@ public final class FencedCalls {
         return transactions.read(tx -> {
             Record row = tx.select(REFUND_JOBS.fields())
                     .select(PAYMENTS.fields())
+                    .select(REFUND_ATTEMPTS.CLAIMED_AT, DatabaseClock.NOW)
                     .from(REFUND_JOBS)
+                    .join(REFUND_ATTEMPTS)
+                    .on(REFUND_ATTEMPTS.JOB_ID.eq(REFUND_JOBS.ID), REFUND_ATTEMPTS.ATTEMPT.eq(REFUND_JOBS.ATTEMPT))
                     .join(PAYMENTS)
                     .on(PAYMENTS.CALLER.eq(REFUND_JOBS.CALLER), PAYMENTS.PAYMENT_ID.eq(REFUND_JOBS.PAYMENT_ID))
                     .where(
@@ -91,7 +106,13 @@ public final class FencedCalls {
             }
             Refund refund = Jobs.toRefund(row);
             ProviderContract contract = contractIfAccountConfigured(refund);
-            if (contract == null || !contract.canReadRefundsOfPayment()) {
+            if (contract == null) {
+                return null;
+            }
+            onSendPickedUp.accept(
+                    refund.provider(),
+                    Duration.between(row.get(REFUND_ATTEMPTS.CLAIMED_AT), row.get(DatabaseClock.NOW)));
+            if (!contract.canReadRefundsOfPayment()) {
                 return null;
             }
             PaymentsRecord payment = row.into(PAYMENTS);

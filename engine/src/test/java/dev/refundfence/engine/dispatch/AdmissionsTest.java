@@ -288,6 +288,39 @@ class AdmissionsTest {
     }
 
     @Test
+    void claims_that_reach_workers_late_keep_the_backlog_in_the_database() {
+        limit(1_000);
+        IntStream.range(0, 4).forEach(payment -> accept("shop", "bulk" + payment, 5, true));
+        IntStream.range(0, 60).forEach(late -> admissions.noteSendPickedUp(LEDGER, Duration.ofSeconds(4)));
+        timePasses();
+        List<ClaimResult> claims = admitted().stream().map(this::claim).toList();
+        assertThat(claims).hasSize(8);
+        timePasses();
+        assertThat(admitted()).isEmpty();
+        assertThat(claim(store.rows.key(accept("shop", "new", 1, true).getFirst()))
+                        .result())
+                .isEqualTo(ClaimResult.Status.QUEUED);
+
+        store.begin(claims.getFirst().fence(), NextAction.SEND);
+        assertThat(admitted()).as("a call has started").hasSize(1);
+
+        IntStream.range(0, 10).forEach(prompt -> admissions.noteSendPickedUp(LEDGER, Duration.ZERO));
+        assertThat(admitted()).as("workers have caught up").hasSize(5);
+    }
+
+    @Test
+    void worker_reports_how_late_it_picks_up_a_send() {
+        limit(1_000);
+        Fence late = store.claimed(accept("shop", "late", 1, true).getFirst());
+        store.rows.execute("UPDATE refund_attempts SET claimed_at = claimed_at - INTERVAL 4 SECOND");
+        IntStream.range(0, 60).forEach(send -> engine.fencedCalls.prepareRead(late));
+        IntStream.range(0, 4).forEach(payment -> accept("shop", "bulk" + payment, 5, true));
+        timePasses();
+
+        assertThat(admitted()).hasSize(7);
+    }
+
+    @Test
     void unclaimed_bulk_refunds_do_not_block_individual_refunds() {
         limit(5);
         accept("shop", "bulk", 8, true);
