@@ -15,7 +15,7 @@ import picocli.CommandLine.ScopeType;
 
 @Command(
         name = "bench",
-        subcommands = DayCommand.class,
+        subcommands = {DayCommand.class, OverloadCommand.class, CrashCommand.class},
         mixinStandardHelpOptions = true,
         sortOptions = false,
         showDefaultValues = true,

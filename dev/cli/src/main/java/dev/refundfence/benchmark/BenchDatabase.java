@@ -42,6 +42,10 @@ final class BenchDatabase {
                 + BenchHttp.CALLER + "'";
     }
 
+    long countClaims() {
+        return queryNumber("SELECT SUM(attempt) FROM product.refund_jobs");
+    }
+
     /** Counts Refund Fence's refunds that ever went to manual review, plus its cases (questions for an operator). */
     long countManualReviewsAndCases() {
         return queryNumber("SELECT COUNT(DISTINCT job_id) + (SELECT COUNT(*) FROM product.cases)"

@@ -8,9 +8,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
@@ -69,13 +67,7 @@ final class LimitedStripe implements AutoCloseable {
 
     /** The environment variables that make the measured application call this fake, at that rate limit. */
     Map<String, String> settings(int requestsPerSecond) {
-        Map<String, String> settings = new HashMap<>();
-        settings.put("REFUNDS_PROVIDERS_STRIPE_BASE_URL", "" + fake.address());
-        settings.put("REFUNDS_PROVIDERS_STRIPE_REQUESTS_PER_SECOND", "" + requestsPerSecond);
-        fake.settings()
-                .forEach((key, value) -> settings.put(
-                        "REFUNDS_PROVIDERS_STRIPE_" + key.replace('-', '_').toUpperCase(Locale.ROOT), value));
-        return settings;
+        return new FakeAccount("stripe", fake).settings(requestsPerSecond);
     }
 
     /** Starts to record and to delay requests, and to send webhooks to the application at this address. */
