@@ -36,7 +36,8 @@ final class ActivityStubs {
     private ActivityStubs() {}
 
     /**
-     * Returns the stub for {@code send} and {@code reconcile}, which are regular activities without retries. They time out when the claim's {@code lease} expires, or sooner if their worker's heartbeats stop. The lease is longer than any provider call.
+     * Returns the stub for {@code send} and {@code reconcile}, which are regular activities without retries. They time out when the claim's
+     * {@code lease} expires, or sooner if their worker's heartbeats stop. The lease is longer than any provider call.
      */
     static RefundActivities providerCall(String summary, Duration lease) {
         return Workflow.newActivityStub(

@@ -93,10 +93,7 @@ public final class BenchCommand implements Callable<Integer> {
             description = "The Refund Fence jar to measure (default: this build).")
     Path productJar = Folders.home().resolve("src/target/refunds-exec.jar");
 
-    @Option(
-            names = "--write",
-            scope = ScopeType.INHERIT,
-            description = "Write the results into docs/explanation/benchmark.md.")
+    @Option(names = "--write", description = "Write the results into docs/explanation/benchmark.md.")
     boolean writeToDocs;
 
     @Override

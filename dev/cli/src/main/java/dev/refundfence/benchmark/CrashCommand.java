@@ -24,7 +24,6 @@ import picocli.CommandLine.ParentCommand;
 final class CrashCommand implements Callable<Integer> {
 
     private static final int REFUNDS_OF_EACH_KIND = 4;
-    private static final int DEFAULT_RATE_LIMIT = 25;
     private static final Duration MAX_RECOVERY = Duration.ofMinutes(10);
 
     @ParentCommand
@@ -34,7 +33,8 @@ final class CrashCommand implements Callable<Integer> {
     public Integer call() throws Exception {
         SharedServers servers = new SharedServers(bench);
         FakeAccount stripe = FakeAccount.start("stripe");
-        var application = new Contender(Design.PRODUCT, servers, stripe.settings(DEFAULT_RATE_LIMIT), false);
+        var application =
+                new Contender(Design.PRODUCT, servers, stripe.settings(FakeAccount.DEFAULT_STRIPE_LIMIT), false);
         application.worker.awaitReady();
         List<String> payments = IntStream.rangeClosed(1, 2 * REFUNDS_OF_EACH_KIND)
                 .mapToObj(stripe::capture)

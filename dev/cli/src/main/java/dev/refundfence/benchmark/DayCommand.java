@@ -34,6 +34,14 @@ final class DayCommand implements Callable<Integer> {
             description = "How long the refunds should take at that limit, before the other traffic starts.")
     int seconds = 100;
 
+    @Option(
+            names = "--default-limit",
+            description = "Keep our default rate limit for Stripe, instead of using all that Stripe allows.")
+    boolean keepsDefaultLimit;
+
+    @Option(names = "--write", description = "Write the results into docs/explanation/benchmark.md.")
+    boolean writeToDocs;
+
     @Override
     public Integer call() throws Exception {
         if (bench.databaseDelayMillis < 0 || Math.min(endpointLimit, seconds) < 1) {
@@ -41,10 +49,12 @@ final class DayCommand implements Callable<Integer> {
                     "--database-delay must be at least 0, and every other number at least 1");
         }
         SharedServers servers = new SharedServers(bench);
-        DayReport report = new DayRun(servers, endpointLimit).run(seconds);
+        // A refund takes a read and a send, at two endpoints. So twice the limit uses all that the account allows.
+        int ourLimit = keepsDefaultLimit ? FakeAccount.DEFAULT_STRIPE_LIMIT : 2 * endpointLimit;
+        DayReport report = new DayRun(servers, endpointLimit, ourLimit).run(seconds);
         String text = report.text() + "\n" + servers.describeMachine() + bench.describeOptions();
         System.out.print("\n" + text);
-        if (bench.writeToDocs) {
+        if (writeToDocs) {
             Report.replaceInPage(Folders.home().resolve("docs"), "day results", text);
         }
         return report.isMoneyRight() ? 0 : 1;

@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
  * The results of {@link DayRun}, from the fake Stripe's own record of requests.
  *
  * @param endpointLimit in requests a second, until the sale
+ * @param ourLimit the application's rate limit for all endpoints together
  * @param check from the start of the upload to the preview
  * @param refunds from the batch's start until the sale
  * @param sale while others take most of the limits, until the last line has reached Stripe
@@ -19,6 +20,7 @@ import java.util.stream.Collectors;
  */
 record DayReport(
         int endpointLimit,
+        int ourLimit,
         int lines,
         List<Call> calls,
         Period check,
@@ -84,7 +86,7 @@ record DayReport(
                                 + " Our configured limit: %d.%nRequests during the check: %s. During the refunds: %s.",
                         endpointLimit,
                         100 * SHARE_LEFT,
-                        2 * endpointLimit,
+                        ourLimit,
                         describe(checkCalls),
                         describe(refundCalls));
     }

@@ -38,6 +38,7 @@ final class DayRun {
 
     private final SharedServers servers;
     private final int endpointLimit;
+    private final int ourLimit;
     private final LimitedStripe stripe;
     private final Contender refundFence;
     private final String batchesUrl;
@@ -48,12 +49,12 @@ final class DayRun {
     private String batchUrl = "";
 
     /** Starts the application, and waits until it is ready. */
-    DayRun(SharedServers servers, int endpointLimit) throws IOException {
+    DayRun(SharedServers servers, int endpointLimit, int ourLimit) throws IOException {
+        this.ourLimit = ourLimit;
         this.servers = servers;
         this.endpointLimit = endpointLimit;
         stripe = new LimitedStripe(endpointLimit);
-        // A refund takes a read and a send, at two endpoints. So this rate uses all that the account allows.
-        refundFence = new Contender(Design.PRODUCT, servers, stripe.settings(2 * endpointLimit), true);
+        refundFence = new Contender(Design.PRODUCT, servers, stripe.settings(ourLimit), true);
         stripe.connect(refundFence.worker.url());
         refundFence.worker.awaitReady();
         batchesUrl = refundFence.worker.url() + "/v1/batches";
@@ -84,6 +85,7 @@ final class DayRun {
         stripe.close();
         return new DayReport(
                 endpointLimit,
+                ourLimit,
                 tickets.size(),
                 stripe.calls(),
                 check,

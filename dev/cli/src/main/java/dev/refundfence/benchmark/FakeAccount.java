@@ -12,6 +12,9 @@ import java.util.Map;
 /** A fake provider with the adapter's default contract, and refunds of its payments. A refund's key is its payment's ID. */
 record FakeAccount(String provider, FakeProvider fake) {
 
+    /** Requests a second. */
+    static final int DEFAULT_STRIPE_LIMIT = 25;
+
     private static final long MINOR = BenchDatabase.CAPTURED_MINOR;
 
     static FakeAccount start(String provider) throws IOException {

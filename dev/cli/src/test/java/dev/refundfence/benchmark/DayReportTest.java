@@ -30,6 +30,7 @@ class DayReportTest {
         var report = new DayReport(
                 1,
                 2,
+                2,
                 calls,
                 new Period(0, 4 * SECOND, 0),
                 new Period(4 * SECOND, 9 * SECOND, 0),

@@ -421,9 +421,8 @@ public final class RefundPolicy {
 
     private Decision onUnknown(Unknown unknown) {
         return switch (facts.action()) {
-            // A lookup before the end of the visibility delay may find nothing even though the refund was paid. After a
-            // crash
-            // it is still worth making, because the provider has shown no sign of trouble.
+            // A lookup before the end of the visibility delay may find nothing even though the refund was paid.
+            // After a crash it is still worth making, because the provider has shown no sign of trouble.
             case SEND ->
                 lookUpAfter(
                         facts.wasLastSendAbandoned()
