@@ -24,6 +24,8 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.LongPredicate;
+import java.util.stream.Gatherers;
 import org.jooq.Condition;
 import org.jooq.Record;
 import org.jooq.Table;
@@ -38,11 +40,17 @@ record AbsentRefunds(Transactions transactions, Content account) {
     /** {@code isReturn} is true if the files lack the refund's return, and false if they lack the refund itself. */
     record Absent(String providerRefundId, InBooks inBooks, boolean isReturn, Instant occurredAt) {}
 
-    /** Passes on what is absent and occurred in this period (inclusive), oldest first. {@code action} runs outside transactions. */
-    void forEachChunk(Instant since, Instant until, Consumer<List<Absent>> action) {
+    /**
+     * Passes on what is absent and occurred in this period (inclusive), oldest first. {@code action} runs outside transactions.
+     *
+     * @param isInFile true for the ids of movements that are already known to be in a file, and so need no check
+     */
+    void forEachChunk(Instant since, Instant until, LongPredicate isInFile, Consumer<List<Absent>> action) {
         Table<?> byTime = MONEY_MOVEMENTS.forceIndex("ix_money_movements_occurred");
-        Table<?> movements =
-                byTime.straightJoin(OUTFLOWS.forceIndex("PRIMARY")).on(OUTFLOWS.ID.eq(MONEY_MOVEMENTS.OUTFLOW_ID));
+        Table<?> movements = MONEY_MOVEMENTS
+                .forceIndex("PRIMARY")
+                .straightJoin(OUTFLOWS.forceIndex("PRIMARY"))
+                .on(OUTFLOWS.ID.eq(MONEY_MOVEMENTS.OUTFLOW_ID));
         Instant next = since;
         while (!next.isAfter(until)) {
             Instant from = next;
@@ -54,8 +62,16 @@ record AbsentRefunds(Transactions transactions, Content account) {
                     .limit(1)
                     .fetchOptional(MONEY_MOVEMENTS.OCCURRED_AT)
                     .orElse(until));
-            action.accept(transactions.read(
-                    tx -> selectAbsent(tx, movements, MONEY_MOVEMENTS.OCCURRED_AT.between(from, to))));
+            List<Long> ids = transactions.read(tx -> tx.select(MONEY_MOVEMENTS.ID)
+                    .from(byTime)
+                    .where(MONEY_MOVEMENTS.OCCURRED_AT.between(from, to))
+                    .orderBy(MONEY_MOVEMENTS.OCCURRED_AT, MONEY_MOVEMENTS.ID)
+                    .fetch(MONEY_MOVEMENTS.ID));
+            ids.stream()
+                    .filter(id -> !isInFile.test(id))
+                    .gather(Gatherers.windowFixed(SettlementFiles.CHUNK_SIZE))
+                    .forEach(unknown -> action.accept(
+                            transactions.read(tx -> selectAbsent(tx, movements, MONEY_MOVEMENTS.ID.in(unknown)))));
             next = to.plus(1, ChronoUnit.MICROS);
         }
     }

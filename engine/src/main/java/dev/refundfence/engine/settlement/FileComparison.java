@@ -19,9 +19,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 import org.jooq.Record;
 import org.jooq.Result;
 
@@ -52,10 +54,21 @@ record FileComparison(Transactions transactions, SettlementFile file) {
     void forEachChunk(ObjLongConsumer<Chunk> action) {
         long linesDone = 0;
         for (SortedMap<Long, String> next = idsAfter(0); !next.isEmpty(); next = idsAfter(next.lastKey())) {
-            Collection<String> ids = next.values();
-            linesDone += ids.size();
-            action.accept(transactions.read(tx -> compare(tx, ids)).withFirstLineIn(next.keySet()), linesDone);
+            linesDone += next.size();
+            action.accept(compareLines(next), linesDone);
         }
+    }
+
+    /** As {@link #forEachChunk}, for the refunds and disputes that start at one of these lines. */
+    void forEachChunkOf(SortedMap<Long, String> idsByLine, Consumer<Chunk> action) {
+        idsByLine.entrySet().stream()
+                .gather(Gatherers.windowFixed(SettlementFiles.CHUNK_SIZE))
+                .forEach(lines -> action.accept(compareLines(
+                        lines.stream().collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)))));
+    }
+
+    private Chunk compareLines(Map<Long, String> idsByLine) {
+        return transactions.read(tx -> compare(tx, idsByLine.values())).withFirstLineIn(idsByLine.keySet());
     }
 
     /** The provider's refund ids in the next chunk of lines, by line number. */

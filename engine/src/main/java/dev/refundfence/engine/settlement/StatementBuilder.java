@@ -78,6 +78,16 @@ final class StatementBuilder {
         }
     }
 
+    void addToTotals(AgreeingLines.Agreeing line) {
+        Money paid = line.payout().amount();
+        addToColumn(Column.REFUNDED_IN_FILE, line.inFile());
+        addToColumn(Column.REFUNDED_IN_BOOKS, paid);
+        extendPeriod(line.payout().occurredAt());
+        if (!line.inFile().currency().equals(paid.currency())) {
+            amountsNotCompared++;
+        }
+    }
+
     private void extendPeriod(Instant time) {
         earliestMovement = earliestMovement == null || time.isBefore(earliestMovement) ? time : earliestMovement;
         latestMovement = latestMovement == null || time.isAfter(latestMovement) ? time : latestMovement;

@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +29,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.LongPredicate;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
@@ -58,29 +61,24 @@ public final class Statements {
     public Statement build(SettlementFile file, Duration delay, @Nullable Instant since) {
         Instant now = transactions.read(DatabaseClock::read);
         StatementBuilder builder = new StatementBuilder();
-        new FileComparison(transactions, file).forEachChunk((batch, linesDone) -> {
-            List<Difference> found = new ArrayList<>();
-            List<String> ids = batch.refunds().stream()
-                    .map(ComparedRefund::providerRefundId)
-                    .toList();
-            Map<String, List<Moved>> movements = transactions.read(tx -> RefundMovements.find(tx, file.content(), ids));
-            for (ComparedRefund refund : batch.refunds()) {
-                if (allLinesAreBefore(refund.linesInFile(), since)) {
+        LongStream.Builder movementsInFile = LongStream.builder();
+        new AgreeingLines(transactions, file).forEachChunk(since, chunk -> {
+            for (AgreeingLines.Agreeing line : chunk.agreeing()) {
+                movementsInFile.add(line.movementId());
+                if (line.isBeforeSince()) {
                     builder.countSkippedAsTooOld();
                 } else {
-                    builder.addToTotals(refund, movements.getOrDefault(refund.providerRefundId(), List.of()));
-                    toDifference(refund).forEach(found::add);
+                    builder.addToTotals(line);
                 }
             }
-            batch.disputes().stream()
-                    .filter(dispute -> !allLinesAreBefore(dispute.linesInFile(), since))
-                    .flatMap(Statements::toDifference)
-                    .forEach(found::add);
-            withExplanations(file.content(), found).forEach(builder::addDifference);
+            new FileComparison(transactions, file)
+                    .forEachChunkOf(chunk.others(), batch -> addCompared(builder, file, batch, since));
         });
+        long[] agreeing = movementsInFile.build().sorted().toArray();
+        LongPredicate isInFile = movementId -> Arrays.binarySearch(agreeing, movementId) >= 0;
         Instant periodStart = since == null ? periodFrom(file, builder.earliestMovement()) : since;
         Instant until = periodUntil(file, now);
-        Search search = since == null ? searchForAbsentRefunds(file, periodStart) : new Search(since, since);
+        Search search = since == null ? searchForAbsentRefunds(file, periodStart, isInFile) : new Search(since, since);
         Consumer<List<Absent>> add = found -> {
             found.forEach(refund -> addToTotals(builder, refund, periodStart));
             withExplanations(
@@ -93,16 +91,38 @@ public final class Statements {
                     .forEach(builder::addDifference);
         };
         AbsentRefunds absent = absentRefunds(file);
-        absent.forEachChunk(search.from(), until, add);
+        absent.forEachChunk(search.from(), until, isInFile, add);
 
         if (file.content().periodUntil() != null) {
             absent.forEachChunk(
                     until.plus(1, ChronoUnit.MICROS),
                     until.plus(delay),
+                    isInFile,
                     later -> builder.countPaidAfterFilePeriod(
                             later.stream().filter(refund -> !refund.isReturn()).count()));
         }
         return builder.build(file, now, search.expectedFrom(), until);
+    }
+
+    private void addCompared(
+            StatementBuilder builder, SettlementFile file, FileComparison.Chunk batch, @Nullable Instant since) {
+        List<Difference> found = new ArrayList<>();
+        List<String> ids =
+                batch.refunds().stream().map(ComparedRefund::providerRefundId).toList();
+        Map<String, List<Moved>> movements = transactions.read(tx -> RefundMovements.find(tx, file.content(), ids));
+        for (ComparedRefund refund : batch.refunds()) {
+            if (allLinesAreBefore(refund.linesInFile(), since)) {
+                builder.countSkippedAsTooOld();
+            } else {
+                builder.addToTotals(refund, movements.getOrDefault(refund.providerRefundId(), List.of()));
+                toDifference(refund).forEach(found::add);
+            }
+        }
+        batch.disputes().stream()
+                .filter(dispute -> !allLinesAreBefore(dispute.linesInFile(), since))
+                .flatMap(Statements::toDifference)
+                .forEach(found::add);
+        withExplanations(file.content(), found).forEach(builder::addDifference);
     }
 
     private static boolean allLinesAreBefore(List<SettlementLine> lines, @Nullable Instant since) {
@@ -216,7 +236,7 @@ public final class Statements {
     /** We list the refunds that no file has since {@code from}, but they can be missing only since {@code expectedFrom}. */
     private record Search(Instant from, Instant expectedFrom) {}
 
-    private Search searchForAbsentRefunds(SettlementFile file, Instant periodStart) {
+    private Search searchForAbsentRefunds(SettlementFile file, Instant periodStart, LongPredicate isInFile) {
         Instant firstFile = transactions.read(
                 tx -> tx.select(DSL.min(DSL.coalesce(SETTLEMENT_FILES.PERIOD_FROM, SETTLEMENT_FILES.UPLOADED_AT)))
                         .from(SETTLEMENT_FILES)
@@ -237,6 +257,7 @@ public final class Statements {
                 .forEachChunk(
                         earliest,
                         firstDay.minus(1, ChronoUnit.MICROS),
+                        isInFile,
                         found -> hasOlder.compareAndSet(false, !found.isEmpty()));
         return hasOlder.get() ? new Search(earliest, periodStart) : new Search(firstDay, firstDay);
     }
