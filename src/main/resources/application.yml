@@ -38,7 +38,7 @@ server:
   shutdown: graceful
   # By default on Kubernetes, Boot trusts X-Forwarded-* from every private address.
   forward-headers-strategy: none
-  # Request bodies are read before authentication. This many bodies of the maximum size fit into half of a 512 MiB heap.
+  # A request in progress takes about 150 KB of heap. SlowClientProtocol limits those that are not authenticated further.
   tomcat.max-connections: 1000
   # Longer than the 60 s idle timeout of nginx and AWS load balancers, which return 502 if we close a connection as they reuse it.
   tomcat.keep-alive-timeout: 75s

@@ -4,7 +4,7 @@ server:
   port: 8090
   # Signatures authenticate but do not encrypt, so the default is loopback only.
   address: 127.0.0.1
-  # Limits memory: a body is buffered before it is authenticated.
+  # Limits memory. SlowClientProtocol limits the requests that are not authenticated further.
   tomcat.max-connections: 1000
 
 management:

@@ -1,13 +1,13 @@
 package dev.refundfence.ledger;
 
 import dev.refundfence.http.ApiDocumentCustomizer;
-import dev.refundfence.http.CallerRequestLimits;
 import dev.refundfence.http.HandlerLookup;
 import dev.refundfence.http.HeaderLimitFilter;
 import dev.refundfence.http.NoncePruning;
 import dev.refundfence.http.ProblemErrorController;
 import dev.refundfence.http.RequestAuthenticator;
 import dev.refundfence.http.SignedRequestFilter;
+import dev.refundfence.http.SlowClientProtocol;
 import dev.refundfence.http.StrictMvcConfiguration;
 import dev.refundfence.http.StrictQuery;
 import dev.refundfence.http.task.TaskWatch;
@@ -51,6 +51,7 @@ import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 @Import({
     ProblemErrorController.class,
     HeaderLimitFilter.class,
+    SlowClientProtocol.Installer.class,
     StrictMvcConfiguration.class,
     LedgerTransactions.class,
     Bookkeeper.class,
@@ -72,7 +73,7 @@ class LedgerConfiguration implements WebMvcConfigurer {
         var authenticator = new RequestAuthenticator(
                 settings.verifier(),
                 nonces::tryRecord,
-                CallerRequestLimits.UNLIMITED,
+                (caller, request) -> SlowClientProtocol.markAuthenticated(request),
                 clock,
                 RequestAuthenticator.BearerKeyResolver.NONE);
         return new SignedRequestFilter(authenticator, handlers, errors);

@@ -14,6 +14,7 @@ import dev.refundfence.http.ProblemCode;
 import dev.refundfence.http.ProblemErrorController;
 import dev.refundfence.http.RequestAuthenticator;
 import dev.refundfence.http.SignedRequestFilter;
+import dev.refundfence.http.SlowClientProtocol;
 import dev.refundfence.http.StrictQuery;
 import dev.refundfence.signature.CallerSecrets;
 import dev.refundfence.signature.SignatureVerifier;
@@ -54,7 +55,12 @@ import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
 @Configuration(proxyBeanMethods = false)
-@Import({ProblemErrorController.class, HeaderLimitFilter.class, WebConfiguration.class})
+@Import({
+    ProblemErrorController.class,
+    HeaderLimitFilter.class,
+    SlowClientProtocol.Installer.class,
+    WebConfiguration.class
+})
 class IntakeConfiguration implements WebMvcConfigurer {
 
     /**

@@ -4,6 +4,7 @@ import dev.refundfence.engine.db.Databases;
 import dev.refundfence.http.ProblemCode;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestAuthenticator;
+import dev.refundfence.http.SlowClientProtocol;
 import jakarta.servlet.ServletRequest;
 import jakarta.servlet.ServletRequestEvent;
 import jakarta.servlet.ServletRequestListener;
@@ -109,8 +110,9 @@ public final class Bulkhead implements ServletRequestListener {
         this.maxWait = maxWait;
     }
 
-    /** Acquires a read or write permit for an HTTP request. The permit is released when the request ends. */
+    /** Acquires a read or write permit for an HTTP request, which the limits for unauthenticated requests then no longer apply to. The permit is released when the request ends. */
     public Permit acquireForRequest(Principal who, HttpServletRequest request) {
+        SlowClientProtocol.markAuthenticated(request);
         // A forwarded request passes the security filters again, and must not take a second permit.
         if (request.getAttribute(PERMIT_ATTRIBUTE) instanceof Permit held) {
             return held;

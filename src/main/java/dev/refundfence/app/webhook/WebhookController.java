@@ -9,7 +9,6 @@ import dev.refundfence.engine.worker.Providers;
 import dev.refundfence.http.ProblemCode;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
-import dev.refundfence.http.RequestReader;
 import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.WebhookMessage;
 import dev.refundfence.provider.WebhookReader;
@@ -55,7 +54,7 @@ class WebhookController {
     }
 
     /** The problem codes that only webhooks get. */
-    private enum WebhookProblem implements ProblemCode {
+    enum WebhookProblem implements ProblemCode {
         /** The webhook's signature cannot be verified right now. The provider should retry. Our log shows the cause. */
         SIGNATURE_UNVERIFIABLE;
 
@@ -110,7 +109,7 @@ class WebhookController {
         byte[] body;
         ParsedWebhook addressed;
         try {
-            body = RequestReader.readBytes(request, WebhookReader.MAX_BODY_BYTES);
+            body = WebhookBodies.of(request);
             addressed = endpoint.read(headers, body);
             if (needsDatabase(addressed.message())) {
                 bulkhead.acquireForRequest(Bulkhead.Principal.provider(provider), request);

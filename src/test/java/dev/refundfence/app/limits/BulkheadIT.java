@@ -11,6 +11,7 @@ import dev.refundfence.app.support.SharedStack;
 import dev.refundfence.app.support.Shop;
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.books.Payment;
+import dev.refundfence.http.RequestReader;
 import dev.refundfence.services.Ports;
 import dev.refundfence.services.SchemaAccess;
 import dev.refundfence.services.Stack;
@@ -26,6 +27,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -128,6 +130,35 @@ class BulkheadIT {
                 .allSatisfy(response -> assertThat(response)
                         .startsWith("HTTP/1.1 404")
                         .containsAnyOf("no such settlement file: 999999", "This item does not exist"));
+    }
+
+    @Test
+    void slow_large_webhooks_are_cut_while_a_slow_upload_continues() {
+        String file = "not a settlement file\n";
+        String operator = RawRequest.password(STACK.operators().first());
+        String upload = "POST /operator/v1/settlements/ledger";
+        try (var slowUpload =
+                new RawRequest(URL, upload, operator, "Content-Type: text/csv", "Content-Length: " + file.length())) {
+            List<RawRequest> slow = Stream.generate(
+                            () -> new RawRequest(URL, "POST /webhooks/stripe", "Content-Length: 1000000")
+                                    .send("x".repeat(RequestReader.MAX_BODY_BYTES + 1)))
+                    .limit(FLOOD)
+                    .toList();
+            try {
+                assertThat(client("victim").pay("beside-slow-webhooks", 100).status())
+                        .isEqualTo(201);
+                assertThat(StripeAccount.sendWebhook(URL, "{\"id\":\"evt_beside\",\"type\":\"customer.created\"}"))
+                        .isEqualTo(204);
+                List<String> responses = slow.stream().map(RawRequest::response).toList();
+                assertThat(responses).anyMatch(response -> response.startsWith("HTTP/1.1 503"));
+                // Spring would have described the problem, so it has seen none of these requests.
+                assertThat(responses).noneMatch(response -> response.contains("problem+json"));
+                assertThat(responses).noneMatch(response -> response.startsWith("HTTP/1.1 2"));
+            } finally {
+                slow.forEach(RawRequest::close);
+            }
+            assertThat(slowUpload.send(file).response()).contains("HTTP/1.1 4").doesNotContain("interrupted");
+        }
     }
 
     /** {@code waiter}: a LIKE pattern for the statements that wait for it. */

@@ -6,8 +6,6 @@ import jakarta.servlet.http.HttpServletRequest;
 @FunctionalInterface
 public interface CallerRequestLimits {
 
-    CallerRequestLimits UNLIMITED = (caller, request) -> {};
-
     /** Counts this request of the caller; throws a {@link ProblemException} if it exceeds a limit. */
     void countOrReject(String caller, HttpServletRequest request);
 }

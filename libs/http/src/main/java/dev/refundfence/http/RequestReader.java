@@ -1,8 +1,10 @@
 package dev.refundfence.http;
 
 import jakarta.servlet.http.HttpServletRequest;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.SequenceInputStream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.InvalidMediaTypeException;
 import org.springframework.http.MediaType;
@@ -18,21 +20,28 @@ public final class RequestReader {
 
     private RequestReader() {}
 
-    /** The raw body of at most {@code maxBytes}; empty if there is none. */
-    public static byte[] readBytes(HttpServletRequest request, int maxBytes) {
+    /**
+     * The raw body of at most {@code maxBytes}; empty if there is none. {@code ifLarge} runs once more than {@link #MAX_BODY_BYTES} have
+     * arrived, before the rest is read, and may throw to reject the request.
+     */
+    public static byte[] readBytes(HttpServletRequest request, int maxBytes, Runnable ifLarge) {
         try {
-            return readBytes(request.getInputStream(), request.getContentLengthLong(), maxBytes);
+            return readBytes(request.getInputStream(), request.getContentLengthLong(), maxBytes, ifLarge);
         } catch (IOException broken) {
             throw incompleteBody();
         }
     }
 
-    static byte[] readBytes(InputStream bytes, long contentLength, int maxBytes) throws IOException {
+    static byte[] readBytes(InputStream bytes, long contentLength, int maxBytes, Runnable ifLarge) throws IOException {
         // An excessive Content-Length is rejected without reading; a chunked body is read up to the limit.
         if (contentLength > maxBytes) {
             throw tooLarge(maxBytes);
         }
-        byte[] body = bytes.readNBytes(maxBytes + 1);
+        byte[] body = bytes.readNBytes(Math.min(maxBytes, MAX_BODY_BYTES) + 1);
+        if (body.length > MAX_BODY_BYTES && body.length <= maxBytes) {
+            ifLarge.run();
+            body = new SequenceInputStream(new ByteArrayInputStream(body), bytes).readNBytes(maxBytes + 1);
+        }
         if (body.length > maxBytes) {
             throw tooLarge(maxBytes);
         }

@@ -67,7 +67,7 @@ public final class SignedRequestFilter extends OncePerRequestFilter {
         if (takes(handler, CsvBody.class)) {
             RequestReader.requireCsvOrExcel(request);
         } else {
-            body = RequestReader.readBytes(request, RequestReader.MAX_BODY_BYTES);
+            body = RequestReader.readBytes(request, RequestReader.MAX_BODY_BYTES, () -> {});
             if (needsBody(handler)) {
                 RequestReader.requireJson(request.getContentType());
             }

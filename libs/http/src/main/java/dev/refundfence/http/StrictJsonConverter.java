@@ -32,8 +32,8 @@ final class StrictJsonConverter extends AbstractGenericHttpMessageConverter<Obje
     @Override
     public Object read(Type type, @Nullable Class<?> controller, HttpInputMessage request) throws IOException {
         HttpHeaders headers = request.getHeaders();
-        byte[] body =
-                RequestReader.readBytes(request.getBody(), headers.getContentLength(), RequestReader.MAX_BODY_BYTES);
+        byte[] body = RequestReader.readBytes(
+                request.getBody(), headers.getContentLength(), RequestReader.MAX_BODY_BYTES, () -> {});
         RequestReader.requireJson(headers.getFirst(HttpHeaders.CONTENT_TYPE));
         return StrictJson.readAs(body, type);
     }
