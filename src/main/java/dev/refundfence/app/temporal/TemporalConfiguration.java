@@ -130,6 +130,8 @@ class TemporalConfiguration {
                             orDefault(given.getMaxConcurrentActivityTaskPollers(), ACTIVITY_POLLERS))
                     // By default, a heartbeat may be held back until shortly before its timeout.
                     .setMaxHeartbeatThrottleInterval(Duration.ofSeconds(5))
+                    // A call that is finishing during a graceful stop must not look like a crash.
+                    .setAllowActivityHeartbeatDuringShutdown(true)
                     // The default of one second fails healthy tasks on a cold or busy machine.
                     .setDefaultDeadlockDetectionTimeout(Duration.ofSeconds(10).toMillis())
                     // Not for activities: a database round trip costs more on a virtual thread.

@@ -51,7 +51,12 @@ record Unclaimed(int count, int permits, int singleSends, int windowRoom) {
         Condition isOfAccount =
                 REFUND_JOBS.PROVIDER.eq(provider.name).and(REFUND_JOBS.PROVIDER_ACCOUNT.eq(provider.account));
         Field<Integer> singleSends = DSL.count(DSL.when(IS_SINGLE_SEND, DSL.inline(1)));
-        Table<?> starting = DSL.select(DSL.count().as("claims"), singleSends.as("singles"))
+        Field<Integer> claims = DSL.count().as("claims");
+        Field<Integer> claimedSingles = singleSends.as("claimed_singles");
+        Field<Integer> refunds = DSL.count().as("refunds");
+        Field<Integer> admittedSingles = singleSends.as("admitted_singles");
+        Field<BigDecimal> permits = DSL.coalesce(DSL.sum(REFUND_JOBS.PERMITS), DSL.inline(BigDecimal.ZERO)).as("permits");
+        Table<?> starting = DSL.select(claims, claimedSingles)
                 .from(REFUND_JOBS.forceIndex("ix_refund_jobs_provider_state"))
                 .straightJoin(REFUND_ATTEMPTS.forceIndex("PRIMARY"))
                 .on(REFUND_ATTEMPTS.JOB_ID.eq(REFUND_JOBS.ID), REFUND_ATTEMPTS.ATTEMPT.eq(REFUND_JOBS.ATTEMPT))
@@ -59,24 +64,18 @@ record Unclaimed(int count, int permits, int singleSends, int windowRoom) {
                 .and(REFUND_ATTEMPTS.CALLED_AT.isNull())
                 .and(REFUND_ATTEMPTS.CLAIMED_AT.gt(now.minus(MAX_TIME_IN_WINDOW)))
                 .asTable("starting");
-        Table<?> admitted = DSL.select(
-                        DSL.count().as("refunds"),
-                        DSL.coalesce(DSL.sum(REFUND_JOBS.PERMITS), DSL.inline(BigDecimal.ZERO))
-                                .as("permits"),
-                        singleSends.as("singles"))
+        Table<?> admitted = DSL.select(refunds, permits, admittedSingles)
                 .from(REFUND_JOBS.forceIndex("ix_refund_jobs_queue"))
                 .where(isOfAccount, REFUND_JOBS.LANE.eq(Lane.ADMITTED), REFUND_JOBS.DUE_AT.gt(now))
                 .asTable("admitted");
-        return tx.select(admitted.fields())
-                .select(starting.fields())
+        return tx.select(refunds, permits, admittedSingles, claims, claimedSingles)
                 .from(admitted, starting)
                 .fetchSingle(row -> {
-                    int count = row.get(0, int.class);
-                    int inWindow = count + row.get(3, int.class);
+                    int inWindow = row.get(refunds) + row.get(claims);
                     return new Unclaimed(
-                            count,
-                            row.get(1, int.class),
-                            row.get(2, int.class) + row.get(4, int.class),
+                            row.get(refunds),
+                            row.get(permits).intValue(),
+                            row.get(admittedSingles) + row.get(claimedSingles),
                             provider.startWindow.sizeFor(inWindow) - inWindow);
                 });
     }

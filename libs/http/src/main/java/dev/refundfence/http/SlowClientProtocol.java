@@ -32,7 +32,7 @@ import org.springframework.core.annotation.Order;
  *
  * <p>A request takes a slot at its first byte, or waits for one, and keeps it until it is {@linkplain #markAuthenticated authenticated} or
  * has ended. Its headers and body must arrive within {@code server.tomcat.connection-timeout}, or within {@link #CROWDED_DEADLINE} while
- * no slot is free. We only cut a connection whose client we are waiting for, so an overloaded server cuts nobody for its own delay.
+ * no slot is free. We only cut a connection whose client we are waiting for.
  * Thread-safe.
  */
 public final class SlowClientProtocol extends Http11NioProtocol {
