@@ -5,7 +5,7 @@
 GRANT SELECT, INSERT, UPDATE (provider, provider_account, provider_payment_id, seller, currency, captured_minor, id_corrected_at,
     second_id, id_from_file, amount_from_file, provider_limit_minor, unrefundable_minor,
     reserved_minor, refunded_minor, external_minor, excess_minor, marked_disputed, dispute_open, read_due_at, read_version,
-    only_ordinary_refunds, registered_provider_id) ON `${schema}`.payments TO ${accounts};
+    only_ordinary_refunds, can_sum_refunds, registered_provider_id) ON `${schema}`.payments TO ${accounts};
 GRANT SELECT, INSERT, UPDATE (state, next_action, attempt, claim_id, lease_until, next_run_at, first_sent_at, sent_request,
     provider_refund_id, pending_reason, review_reason, failure_code, moved_minor, moved_currency, rejected, ended_unpaid, seen_minor,
     lane, wake_at, permits, provider_key, key_renewed_after_attempt, waits_for, waiting_since,

@@ -58,3 +58,7 @@ CREATE TABLE captures (
 
 -- The ID that the caller registered, if we have replaced it with the payment's canonical ID (PaymentRegistry).
 ALTER TABLE payments ADD COLUMN registered_provider_id VARCHAR(255) NULL;
+
+-- Whether the rules may load the refunds whose column summed is true as one sum (PaymentBooks.canSumRefunds).
+ALTER TABLE payments ADD COLUMN can_sum_refunds BOOLEAN NOT NULL DEFAULT TRUE;
+UPDATE payments SET can_sum_refunds = FALSE WHERE NOT only_ordinary_refunds;

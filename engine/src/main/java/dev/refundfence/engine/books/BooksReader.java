@@ -56,7 +56,7 @@ public final class BooksReader {
     }
 
     /**
-     * Loads the books of a locked payment {@linkplain PaymentBooks#hasOnlyOrdinaryRefunds with only ordinary refunds}. Only the refund
+     * Loads the books of a locked payment {@linkplain PaymentBooks#canSumRefunds whose refunds can be summed}. Only the refund
      * with this ID and the refunds whose {@code summed} column is false are loaded. The rest are represented by sums taken from the stored
      * balance.
      */

@@ -107,7 +107,7 @@ public final class LockedPayment implements Tx.PaymentLock {
     }
 
     /**
-     * Loads the payment's refunds and outflows. If it has {@linkplain PaymentBooks#hasOnlyOrdinaryRefunds only ordinary refunds}, most of
+     * Loads the payment's refunds and outflows. If {@linkplain PaymentBooks#canSumRefunds that is safe}, most of
      * them are loaded only as a sum.
      */
     public PaymentBooks books() {
@@ -131,6 +131,11 @@ public final class LockedPayment implements Tx.PaymentLock {
 
     /** Whether {@link #books()} reads only a few rows, however many refunds the payment has had. */
     public boolean canLoadRefundsAsSum() {
+        return row.getCanSumRefunds() && !needsRecount;
+    }
+
+    /** See {@link PaymentBooks#hasOnlyOrdinaryRefunds}. False while this transaction's changes await a recount. */
+    public boolean hasOnlyOrdinaryRefunds() {
         return row.getOnlyOrdinaryRefunds() && !needsRecount;
     }
 
@@ -144,7 +149,7 @@ public final class LockedPayment implements Tx.PaymentLock {
      */
     public void applyRefundChange(Supplier<PaymentBooks> booksAfterChange) {
         PaymentBooks after = canLoadRefundsAsSum() ? booksAfterChange.get() : null;
-        if (after != null && after.hasOnlyOrdinaryRefunds()) {
+        if (after != null && after.canSumRefunds()) {
 
             PaymentTables.setBalance(row, after);
         } else {

@@ -53,6 +53,7 @@ public final class PaymentTables {
         row.setDisputeOpen(false);
         row.setReadVersion(0L);
         row.setOnlyOrdinaryRefunds(true);
+        row.setCanSumRefunds(true);
         row.setIdFromFile(false);
         row.setAmountFromFile(false);
         return row;
@@ -159,5 +160,6 @@ public final class PaymentTables {
         payment.setExcessMinor(sums.excess());
         payment.setUnrefundableMinor(books.unrefundableMinor());
         payment.setOnlyOrdinaryRefunds(books.hasOnlyOrdinaryRefunds());
+        payment.setCanSumRefunds(books.canSumRefunds());
     }
 }

@@ -254,11 +254,11 @@ public final class RefundIntake {
      * has seen only the earlier refunds that it declared.
      */
     private static long seenMinor(LockedPayment payment, ValidRefundRequest request, Requester requester) {
-        if (requester instanceof Requester.Shop && payment.canLoadRefundsAsSum()) {
+        if (requester instanceof Requester.Shop && payment.hasOnlyOrdinaryRefunds()) {
             return 0;
         }
-
-        PaymentBooks books = payment.allBooks();
+        // The refunds that are loaded as a sum are the shop's own, which are external money for anybody else.
+        PaymentBooks books = requester instanceof Requester.Shop ? payment.books() : payment.allBooks();
         DuplicateRule.ExternalMoney external = books.duplicateRule().externalTo(requester);
         if (request.all() || request.seenRefundableMinor() != null) {
             return external.minor();

@@ -163,7 +163,7 @@ public final class UnpaidItems {
      */
     static boolean isPartlyRefundedByOperator(LockedPayment payment, Refund refund) {
         String item = Objects.requireNonNullElse(refund.madeFromKey(), refund.operationKey());
-        return !payment.canLoadRefundsAsSum()
+        return !payment.hasOnlyOrdinaryRefunds()
                 && payment.tx.fetchValue(Jobs.madeFromMinor(
                                 DSL.val(refund.caller()), DSL.val(refund.paymentId()), DSL.val(item)))
                         > 0;

@@ -61,7 +61,8 @@ public final class SeenAmounts {
      * 30.00, operators refund 10.00 twice. The second 10.00 must not make the first look paid twice.
      */
     public static void addNewRefund(LockedPayment payment, Requester requester, long minor) {
-        if (payment.row().getExternalMinor() == 0) {
+        // If the refunds can be summed, all that are paid or pending are the shop's own.
+        if (payment.row().getExternalMinor() == 0 || (requester instanceof Requester.Shop && payment.canLoadRefundsAsSum())) {
             return;
         }
         CompleteBooks books = payment.allBooks();

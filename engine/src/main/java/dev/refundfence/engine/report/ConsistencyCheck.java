@@ -43,7 +43,7 @@ public record ConsistencyCheck(Transactions transactions) {
     /**
      * An inconsistency in our records.
      *
-     * @param what a balance column, {@code only_ordinary_refunds}, {@code outflows}, {@code money_movements}, {@code number of missing or outdated cases} or
+     * @param what a balance column, {@code only_ordinary_refunds}, {@code can_sum_refunds}, {@code outflows}, {@code money_movements}, {@code number of missing or outdated cases} or
      *     {@code number of payments}
      * @param where the payment or refund, with its caller
      * @param recomputed the value that follows from the other rows: an amount in minor units, or a count
@@ -112,11 +112,13 @@ public record ConsistencyCheck(Transactions transactions) {
                         stored.get(sum).longValue()));
             }
         }
-        // This flag says that only the caller's own, trouble-free refunds took money, so that most of the
-        // payment's refunds need not be loaded before a send. Wrongly set, it hides refunds from the checks for double
-        // payments. Wrongly unset, it only slows a send, and is not reported.
+        // These flags let the rules skip most of the payment's refunds before a send. Wrongly set, they hide refunds from
+        // the checks for double payments. Wrongly unset, they only slow a send, and are not reported.
         if (stored.getOnlyOrdinaryRefunds() && !recomputed.getOnlyOrdinaryRefunds()) {
             found.add(new Inconsistency("only_ordinary_refunds", where, 0, 1));
+        }
+        if (stored.getCanSumRefunds() && !recomputed.getCanSumRefunds()) {
+            found.add(new Inconsistency("can_sum_refunds", where, 0, 1));
         }
         Set<String> expectedCases = books.cases().stream().map(Cases::digest).collect(Collectors.toSet());
         Set<String> storedCases = cases.stream().map(CasesRecord::getDigest).collect(Collectors.toSet());

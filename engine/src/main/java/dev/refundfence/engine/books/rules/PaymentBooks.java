@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  * One payment's refunds and {@linkplain Outflow outflows}, and everything computed from them: the balance, the cases for operators and
  * possible duplicates ({@link DuplicateRule}). Immutable. Amounts are minor units of the payment's currency.
  *
- * <p>To load fewer rows, a payment {@linkplain #hasOnlyOrdinaryRefunds() with only ordinary refunds} may hold some of its refunds only as a
- * sum. For example, if 2,000 refunds of 1.00 have succeeded and one more is being sent, only the last one is loaded. The other 2,000.00 is
+ * <p>To load fewer rows, the books {@linkplain #canSumRefunds() may hold} some of the refunds only as a sum. For example, if 2,000 refunds
+ * of 1.00 have succeeded and one more is being sent, only the last one is loaded. The other 2,000.00 is
  * in {@link SummedRefunds}. Questions that need every refund are on {@link CompleteBooks}.
  */
 public sealed class PaymentBooks permits CompleteBooks {
@@ -414,11 +414,39 @@ public sealed class PaymentBooks permits CompleteBooks {
      * operators have nothing to resolve. The refunds of such a payment need not be checked against each other for duplicates.
      */
     public boolean hasOnlyOrdinaryRefunds() {
-        return readState == ReadState.NOT_NEEDED
+        return isOrdinaryApartFrom(_ -> false);
+    }
+
+    /**
+     * Whether the rules may load the refunds that have succeeded or were never sent as one sum. The payment must have
+     * {@linkplain #hasOnlyOrdinaryRefunds only ordinary refunds}, apart from confirmed refunds that were made elsewhere.
+     *
+     * <p>For example, 5.00 was refunded in the dashboard, and the shop has since refunded 20.00 a thousand times. Whether one of those
+     * looks paid twice depends only on its own amounts and on the 5.00. The 5.00 is always loaded, and any change to it recounts the
+     * payment from all rows.
+     */
+    public boolean canSumRefunds() {
+        if (!isOrdinaryApartFrom(this::isConfirmedExternalRefund)) {
+            return false;
+        }
+        // Only a recount lowers what a refund has seen.
+        long externalMinor = sumCountedMinor(this::isConfirmedExternalRefund);
+        return externalMinor == 0 || refunds.values().stream().allMatch(refund -> refund.seenMinor() <= externalMinor);
+    }
+
+    private boolean isConfirmedExternalRefund(Outflow outflow) {
+        return outflow.kind() == OutflowKind.REFUND
+                && outflow.paysRefundId() == null
+                && outflow.isConfirmed()
+                && !isUnprovenOrContradicted(outflow);
+    }
+
+    private boolean isOrdinaryApartFrom(Predicate<Outflow> isIgnored) {
+                return readState == ReadState.NOT_NEEDED
                 && providerLimit == null
                 && openRefunds().allMatch(Refund::isOfShop)
                 && refunds.values().stream().noneMatch(refund -> refund.state() == RefundState.PAID_ANOTHER_WAY)
-                && outflows.stream()
+                && outflows.stream().filter(isIgnored.negate())
                         .noneMatch(outflow -> outflow.lowersBalance()
                                 ? !isSoleExpectedPayoutOfItsRefund(outflow)
                                         || !paysRefund(outflow, Refund::isOfShop)
