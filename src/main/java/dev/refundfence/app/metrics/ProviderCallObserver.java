@@ -29,7 +29,9 @@ public final class ProviderCallObserver {
             "lookUp", "lookup",
             "find", "lookup",
             "readPayment", "read_payment",
-            "findPayment", "find_payment",
+            "readPaymentInOneRequest", "read_payment",
+"findPayment", "find_payment",
+"listPaymentsNextTo", "list_payments",
             "balance", "balance");
 
     private final ObservationRegistry registry;

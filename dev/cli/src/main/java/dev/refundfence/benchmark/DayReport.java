@@ -54,9 +54,7 @@ record DayReport(
         List<Call> checkCalls = callsIn(check.from(), check.until()).stream()
                 .filter(call -> !call.text().contains(SINGLE_PREFIX))
                 .toList();
-        long atBusiestEndpoint = countAnsweredByEndpoint(checkCalls).values().stream()
-                .max(Long::compare)
-                .orElse(0L);
+        
         List<Call> refundCalls = callsIn(refunds.from(), refunds.until());
         long paid = refundCalls.stream()
                 .filter(call -> call.isSend() && call.status() == 200)
@@ -64,8 +62,8 @@ record DayReport(
         List<Call> saleCalls = callsIn(sale.from() + TIME_TO_SLOW_DOWN.toNanos(), sale.until());
         return "| | measured | target |\n|---|--:|--:|\n"
                 + row("**the check** of " + lines + " lines", "", round(check.seconds(), 1) + " s")
-                + row("requests per line", "at most 1.1", round((double) checkCalls.size() / lines, 2))
-                + row("share of the endpoint's limit", "70 % or more", round(share(atBusiestEndpoint, check), 0) + " %")
+                + row("requests per line", "at most 0.1", round((double) checkCalls.size() / lines, 2))
+                + row("lines per second", "", round(lines / check.seconds(), 1))
                 + row("**the refunds**, from the batch's start until the sale", "", round(refunds.seconds(), 1) + " s")
                 + row("refunds per second, including single refunds", "", round(paid / refunds.seconds(), 1))
                 + row("share of what Stripe allows", "90 % or more", round(share(paid, refunds), 0) + " %")

@@ -26,6 +26,8 @@ final class LimitedStripe implements AutoCloseable {
     static final String REFUND_ENDPOINT = "POST /v1/refunds";
 
     private static final Duration READ_LATENCY = Duration.ofMillis(300);
+    // Stripe documents no latencies. We assume that a page of 100 charges is much slower than one charge.
+    private static final Duration PAGE_LATENCY = Duration.ofMillis(1_000);
     private static final Duration REFUND_LATENCY = Duration.ofMillis(1_200);
     // Stripe promises no order. So the webhooks of every other refund come this long before its response, and the
     // others'
@@ -93,7 +95,8 @@ final class LimitedStripe implements AutoCloseable {
             paidAtNanoTime.putIfAbsent(payment, call.nanoTime());
             sendWebhooks(payment, receiver);
         }
-        LockSupport.parkNanos((hasPaid ? REFUND_LATENCY : READ_LATENCY).toNanos());
+        boolean isPage = request.path().matches("/v1/(charges|payment_intents)");
+        LockSupport.parkNanos((hasPaid ? REFUND_LATENCY : isPage ? PAGE_LATENCY : READ_LATENCY).toNanos());
     }
 
     private static String paymentOf(Response refund) {

@@ -41,7 +41,7 @@ class DayReportTest {
         assertThat(report.text())
                 .contains(
                         "requests per line | 1.50",
-                        "endpoint's limit | 50 %",
+                        "lines per second | 0.5",
                         "what Stripe allows | 20 %",
                         "after ten seconds | 33.3 % (1 of 3)");
     }

@@ -1,4 +1,5 @@
 package dev.refundfence.engine.batch;
+import dev.refundfence.provider.ProviderGateway.FoundPayment;
 
 import static dev.refundfence.engine.schema.Tables.BATCHES;
 import static dev.refundfence.engine.schema.Tables.BATCH_LINES;
@@ -132,6 +133,17 @@ final class BatchCheck {
         Map<Integer, ProviderRef> paymentsToFetch = paymentsToFetch(lines, requests);
         Map<ProviderRef, FetchResult> fetched =
                 providers.payments().fetchAll(new LinkedHashSet<>(paymentsToFetch.values()), MAX_CHUNK_TIME);
+        // A line may have a charge's ID, while its payment is stored under the ID of the payment intent.
+        List<String> canonicalIds = new ArrayList<>();
+        fetched.forEach((ref, result) -> {
+            FoundPayment found = result.payment();
+            if (found != null && !found.providerPaymentId().equals(ref.providerPaymentId())) {
+                canonicalIds.add(found.providerPaymentId());
+            }
+        });
+        if (!canonicalIds.isEmpty()) {
+            payments.load(canonicalIds, canonicalIds);
+        }
         long began = System.nanoTime();
         List<BatchVerdictsRecord> verdicts = new ArrayList<>();
         for (BatchLinesRecord line : lines) {

@@ -1,4 +1,5 @@
 package dev.refundfence.engine.books;
+import java.util.Map;
 
 import static dev.refundfence.engine.schema.Tables.PAYMENTS;
 
@@ -146,7 +147,7 @@ public final class PaymentRegistry {
         Payment was = PaymentTables.toPayment(locked.row);
         replace(locked, new Payment(was.caller(), was.paymentId(), canonical, was.captured(), was.seller()));
         locked.row.setRegisteredProviderId(registered.providerPaymentId());
-        Payments.addAlias(tx, canonical, registered.providerPaymentId());
+        Payments.addAliases(tx, Map.of(registered.providerPaymentId(), canonical));
         OperatorActions.record(
                 tx,
                 new OperatorActions.Action(

@@ -1,4 +1,6 @@
 package dev.refundfence.engine.books;
+import java.util.TreeMap;
+import java.util.Map;
 
 import static dev.refundfence.engine.schema.Tables.PAYMENTS;
 import static dev.refundfence.engine.schema.Tables.PAYMENT_ALIASES;
@@ -131,16 +133,17 @@ public final class Payments implements KnownPayments {
         return found.size() == 1 ? found.getFirst() : null;
     }
 
-    /** Stores another provider ID for the payment, so that a search for that ID finds the payment once it is registered. Idempotent. */
-    public void addAlias(Payment.ProviderRef at, String alias) {
-        transactions.write(tx -> addAlias(tx, at, alias));
+    /** Stores other provider IDs of payments, so that a search for such an ID finds the payment once it is registered. Idempotent. */
+    public void addAliases(Map<String, Payment.ProviderRef> paymentByAlias) {
+        transactions.write(tx -> addAliases(tx, paymentByAlias));
     }
 
-    static int addAlias(Tx tx, Payment.ProviderRef at, String alias) {
-        return tx.insertInto(PAYMENT_ALIASES)
-                .set(new PaymentAliasesRecord(alias, at.provider(), at.account(), at.providerPaymentId()))
-                .onDuplicateKeyIgnore()
-                .execute();
+    // Sorted, so that two checks of the same export cannot deadlock.
+    static int addAliases(Tx tx, Map<String, Payment.ProviderRef> paymentByAlias) {
+        List<PaymentAliasesRecord> rows = new ArrayList<>();
+        new TreeMap<>(paymentByAlias).forEach((alias, at) ->
+                rows.add(new PaymentAliasesRecord(alias, at.provider(), at.account(), at.providerPaymentId())));
+        return tx.insertInto(PAYMENT_ALIASES).set(rows).onDuplicateKeyIgnore().execute();
     }
 
     /** Whether this provider ID is known to be another ID of some payment. */

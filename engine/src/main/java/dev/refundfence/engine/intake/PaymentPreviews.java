@@ -1,4 +1,6 @@
 package dev.refundfence.engine.intake;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.books.KnownPayments;
@@ -93,10 +95,17 @@ public final class PaymentPreviews {
 
     /**
      * Fetches these payments in order, concurrently, and as fast as the rate limit allows. Stops starting new payments after
-     * {@code startWithin}, so some or all payments may be missing from the result.
+     * {@code startWithin}, so some or all payments may be missing from the result. Neighbors are listed instead ({@link NeighborPages}).
      */
     public Map<ProviderRef, FetchResult> fetchAll(Collection<ProviderRef> payments, Duration startWithin) {
-        Map<ProviderRef, FetchResult> results = fetchOnce(payments, startWithin);
+        var pages = new NeighborPages(reads, SHARE_OF_RATE_LIMIT, requests, payments);
+        Map<ProviderRef, FetchResult> results = fetchOnce(payments, startWithin, pages::hasFoundNeighbors);
+        if (pages.hasFoundNeighbors()) {
+            pages.fetchRest(results.keySet(), startWithin)
+                    .forEach((ref, found) -> results.putIfAbsent(ref, toResult(() -> ThrottledReads.requirePaid(found))));
+            List<ProviderRef> unlisted = payments.stream().filter(ref -> !results.containsKey(ref)).toList();
+            results.putAll(fetchOnce(unlisted, startWithin, () -> false));
+        }
         // About one request in twenty gets a 429 when the rate limit is shared. Retry those, so that the batch check
         // can continue.
         for (int tries = 1; tries < MAX_TRIES; tries++) {
@@ -104,13 +113,13 @@ public final class PaymentPreviews {
                     .filter(ref -> Objects.requireNonNull(results.get(ref)).isUnanswered())
                     .toList();
             if (unavailable.size() < results.size()) {
-                results.putAll(fetchOnce(unavailable, startWithin));
+                results.putAll(fetchOnce(unavailable, startWithin, () -> false));
             }
         }
         return results;
     }
 
-    private Map<ProviderRef, FetchResult> fetchOnce(Collection<ProviderRef> payments, Duration startWithin) {
+    private Map<ProviderRef, FetchResult> fetchOnce(Collection<ProviderRef> payments, Duration startWithin, BooleanSupplier shouldStop) {
         long startNanos = System.nanoTime();
         var inFlight = new Semaphore(MAX_REQUESTS_IN_FLIGHT);
         Map<ProviderRef, CompletableFuture<FetchResult>> started = new LinkedHashMap<>();
@@ -120,13 +129,13 @@ public final class PaymentPreviews {
                 continue;
             }
             inFlight.acquireUninterruptibly();
-            if (System.nanoTime() - startNanos > startWithin.toNanos()
+            if (shouldStop.getAsBoolean() || System.nanoTime() - startNanos > startWithin.toNanos()
                     || !reads.awaitReadQuota(ref.provider(), SHARE_OF_RATE_LIMIT, 1)) {
                 break;
             }
             started.put(
                     ref,
-                    CompletableFuture.supplyAsync(() -> find(ref), requests)
+                    CompletableFuture.supplyAsync(() -> toResult(() -> reads.findAtProvider(ref, SHARE_OF_RATE_LIMIT)), requests)
                             .whenComplete((fetched, failure) -> inFlight.release()));
         }
         Map<ProviderRef, FetchResult> results = new LinkedHashMap<>();
@@ -134,9 +143,7 @@ public final class PaymentPreviews {
         return results;
     }
 
-    private FetchResult find(ProviderRef ref) {
-        try {
-            return new FetchResult(reads.findAtProvider(ref, SHARE_OF_RATE_LIMIT), null);
+    private static FetchResult toResult(Supplier<@Nullable FoundPayment> find) { try { return new FetchResult(find.get(), null);
         } catch (RejectedException rejected) {
             return new FetchResult(null, rejected.toResult());
         }
@@ -186,7 +193,7 @@ public final class PaymentPreviews {
             return new RefundedAmount(0, false, 0);
         }
         ProviderGateway.PaymentResult result =
-                reads.fetchOrReject(payment, List.of()).result();
+                reads.fetchOrReject(payment).result();
         var read = (PaymentRead.Described) result.read();
         if (read.capture() == Capture.ENDED) {
             throw ThrottledReads.rejectionOfUnpaidPayment();

@@ -114,7 +114,7 @@ public record PaymentRefreshes(
         if (!isRead) {
             return new RefreshResult(hasFurtherCapture, foundTotalMinor);
         }
-        PaymentReader.Fetched fetched = reads.fetchOrReject(current, List.of());
+        PaymentReader.Fetched fetched = reads.fetchOrReject(current);
         reader.storeWithDiscrepancies(fetched);
         return new RefreshResult(true, newestTotal(fetched.result(), foundTotalMinor));
     }

@@ -121,7 +121,7 @@ public final class Registrations {
         List<String> ids = refunds.stream()
                 .flatMap(refund -> Stream.ofNullable(refund.knownRefundId()))
                 .toList();
-        PaymentReader.Fetched fetched = reads.fetchOrReject(payment, ids);
+        PaymentReader.Fetched fetched = reads.fetchForImport(payment, ids);
         var shown = (PaymentRead.Described) fetched.result().read();
         RegistrationResult result = intake.register(
                 payment,
@@ -163,7 +163,7 @@ public final class Registrations {
                     ? new Payment(request.caller(), newId, shown.providerRef(), shown.captured(), shown.seller())
                     : PaymentResolver.withHigherCapture(known, shown.captured());
             PaymentIntake.requireNoConflict(payments, payment);
-            PaymentReader.Fetched fetched = reads.fetchOrReject(payment, List.of());
+            PaymentReader.Fetched fetched = reads.fetchOrReject(payment);
             auditLog.record(new OperatorActions.Action(
                     operator,
                     known == null ? OperatorActions.Kind.REGISTER_PAYMENT : OperatorActions.Kind.READ_PAYMENT,

@@ -1,4 +1,8 @@
 package dev.refundfence.engine.intake;
+import dev.refundfence.provider.PaymentQuery;
+import org.slf4j.LoggerFactory;
+import org.slf4j.Logger;
+import java.util.HashMap;
 
 import dev.refundfence.engine.books.Payment;
 import dev.refundfence.engine.books.Payments;
@@ -32,6 +36,9 @@ import org.jspecify.annotations.Nullable;
  * provider's rate limit. Call every method outside a transaction. Rejections are thrown as {@link RejectedException}.
  */
 public final class ThrottledReads {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ThrottledReads.class);
+
 
     // The limit is per provider, so that a provider that hangs does not block registrations at the others.
     private static final int MAX_CONCURRENT_CALLS = 4;
@@ -113,18 +120,32 @@ public final class ThrottledReads {
         }
     }
 
-    /**
-     * Fetches the payment from its provider without storing the result. Throws a {@link RejectedException} if the provider does not return
-     * it.
-     */
-    PaymentReader.Fetched fetchOrReject(Payment payment, List<String> furtherRefundIds) {
-        String providerName = payment.providerRef().provider();
-        PaymentReader.Fetched fetched = withinReadQuota(
-                providerName,
+    /** Fetches the payment from its provider without storing the result. Throws a {@link RejectedException} if the provider does not return it. */
+    PaymentReader.Fetched fetchOrReject(Payment payment) {
+        return requireShown(withinReadQuota(
+                payment.providerRef().provider(),
                 REQUESTS_PER_PAYMENT_READ,
-                () -> reader.fetch(payment.query(0, null, null), furtherRefundIds));
+                () -> reader.fetch(payment.query(0, null, null), List.of())));
+    }
+
+    /** Like {@link #fetchOrReject}, to verify the earlier refunds that a caller declares. That usually takes one request at Stripe. */
+    PaymentReader.Fetched fetchForImport(Payment payment, List<String> declaredRefundIds) {
+        String provider = payment.providerRef().provider();
+        PaymentQuery query = payment.query(0, null, null);
+        return requireShown(withinReadQuota(provider, 1, () -> {
+            long beganNanos = System.nanoTime();
+            ProviderGateway.PaymentResult result = providers.get(provider).readPaymentInOneRequest(query);
+            if (result != null) {
+                return new PaymentReader.Fetched(query, result, beganNanos);
+            }
+            readQuota.countMadeRequests(provider, SHARE_OF_RATE_LIMIT * currentRateLimit(provider), REQUESTS_PER_PAYMENT_READ - 1);
+            return reader.fetch(query, declaredRefundIds);
+        }));
+    }
+
+    private static PaymentReader.Fetched requireShown(PaymentReader.Fetched fetched) {
         if (fetched.result().read() instanceof PaymentRead.NoResponse missing) {
-            throw rejectionForFailedRead(providerName, payment.seller(), missing.notSent());
+            throw rejectionForFailedRead(fetched.query().provider(), fetched.query().seller(), missing.notSent());
         }
         return fetched;
     }
@@ -142,10 +163,48 @@ public final class ThrottledReads {
     @Nullable
     FoundPayment findAtProvider(ValidPaymentRequest.ProviderRef ref, double share) {
         FoundPayment found = findEvenIfUnpaid(ref, share);
-        if (found != null && found.captured().minor() == 0) {
+        return found == null ? null : requirePaid(found);
+    }
+
+    static FoundPayment requirePaid(FoundPayment found) {
+        if (found.captured().minor() == 0) {
             throw rejectionOfUnpaidPayment();
         }
         return found;
+    }
+
+    boolean canListPayments(String provider) {
+        return canLookUp(provider) && providers.get(provider).listsPayments();
+    }
+
+    /**
+     * Lists this payment's neighbors by their IDs, within that share of the rate limit. Empty if that fails for any reason. The payments
+     * are then fetched one by one, and each line gets its own error.
+     */
+    Map<String, FoundPayment> listNextTo(ValidPaymentRequest.ProviderRef ref, ProviderGateway.Neighbors which, double share) {
+        try {
+            ProviderGateway gateway = resolver.requireGateway(ref);
+            return awaitReadQuota(ref.provider(), share, 1)
+                    ? gateway.listPaymentsNextTo(ref.providerPaymentId(), ref.seller(), which)
+                    : Map.of();
+        } catch (PaymentReadException | IllegalArgumentException | RejectedException unlisted) {
+            LOG.debug("cannot list payments at {}: {}", ref.provider(), unlisted.getMessage());
+            return Map.of();
+        }
+    }
+
+    /** Remembers each ID by which a payment was found, unless the payment is stored under that ID. */
+    void storeAliases(Map<ValidPaymentRequest.ProviderRef, FoundPayment> found) {
+        Map<String, Payment.ProviderRef> paymentByAlias = new HashMap<>();
+        found.forEach((ref, payment) -> {
+            if (!payment.providerPaymentId().equals(ref.providerPaymentId())) {
+                String account = resolver.requireGateway(ref).account();
+                paymentByAlias.put(ref.providerPaymentId(), new Payment.ProviderRef(ref.provider(), account, payment.providerPaymentId()));
+            }
+        });
+        if (!paymentByAlias.isEmpty()) {
+            payments.addAliases(paymentByAlias);
+        }
     }
 
     private @Nullable FoundPayment findEvenIfUnpaid(ValidPaymentRequest.ProviderRef ref, double share) {
@@ -157,12 +216,9 @@ public final class ThrottledReads {
         } catch (PaymentReadException missing) {
             throw rejectionForFailedRead(ref.provider(), ref.seller(), missing.notSent());
         }
-        if (found != null && !found.providerPaymentId().equals(ref.providerPaymentId())) {
-            payments.addAlias(
-                    new Payment.ProviderRef(
-                            ref.provider(), resolver.requireGateway(ref).account(), found.providerPaymentId()),
-                    ref.providerPaymentId());
-        }
+        if (found != null) {
+ storeAliases(Map.of(ref, found));
+ }
         if (found != null && found.requests() > 1) {
             readQuota.countMadeRequests(ref.provider(), share * currentRateLimit(ref.provider()), found.requests() - 1);
         }

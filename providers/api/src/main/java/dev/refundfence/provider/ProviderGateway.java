@@ -1,4 +1,5 @@
 package dev.refundfence.provider;
+import java.util.Map;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.provider.ProviderContract.LookupWay;
@@ -83,6 +84,33 @@ public interface ProviderGateway {
     /** The overload that the application calls. {@code seller} is null for the merchant's own payment. */
     default @Nullable FoundPayment findPayment(String id, @Nullable String seller) throws PaymentReadException {
         return findPayment(id);
+    }
+
+    /** Whether the adapter implements {@link #listPaymentsNextTo}. */
+    default boolean listsPayments() {
+        return false;
+    }
+
+    /**
+     * Lists, in one request, the payments that the account took just before or just after this one. The check of a batch calls this
+     * method, because the lines of an export are usually neighbors.
+     *
+     * @param id untrusted text
+     * @param seller null for the merchant's own payments
+     * @return what {@link #findPayment} would return for each listed payment, by the same form of ID as {@code id}. Leave out a payment
+     *     that would need a further request, or that {@code findPayment} would reject
+     * @throws IllegalArgumentException if the ID is malformed
+     * @throws PaymentReadException if the list cannot be fetched
+     */
+    default Map<String, FoundPayment> listPaymentsNextTo(String id, @Nullable String seller, Neighbors which)
+            throws PaymentReadException {
+        return Map.of();
+    }
+
+    /** The side of a payment on which {@link #listPaymentsNextTo} lists. */
+    enum Neighbors {
+        OLDER,
+        NEWER
     }
 
     /**
@@ -242,6 +270,17 @@ public interface ProviderGateway {
      */
     default PaymentResult readPayment(PaymentQuery query, Supplier<List<String>> knownRefundIds) {
         return readPayment(query);
+    }
+
+    /**
+     * Fetches a payment with all its refunds in at most one request, to verify the earlier refunds that a caller declares. The result
+     * never allows a send, so the adapter need not read twice to detect a list that lags.
+     *
+     * @return null if one request cannot show everything that {@link #readPayment} would; that method is then called
+     * @throws IllegalArgumentException for a malformed payment id
+     */
+    default @Nullable PaymentResult readPaymentInOneRequest(PaymentQuery query) {
+        return null;
     }
 
     /**

@@ -63,8 +63,8 @@ class PaymentHistoryReadsTest {
         start(name);
         fake.refundByOtherSystem(payment, PART.minor(), LONG_AGO, false);
 
-        // Only PayPal does not show the refunded total with the payment. Stripe and Mollie list the refunds too.
-        int requests = name.matches("stripe|mollie") ? 2 : 1;
+        // Only PayPal does not show the refunded total with the payment. Mollie lists the refunds too.
+        int requests = name.equals("mollie") ? 2 : 1;
         assertThat(gateway.findPayment(payment))
                 .isEqualTo(new FoundPayment(payment, WHOLE, name.equals("paypal") ? null : PART.minor(), requests));
         assertThatThrownBy(() -> gateway.findPayment(fake.paymentId(2)))

@@ -303,9 +303,13 @@ public abstract class FakeProvider extends ProviderRecords implements AutoClosea
 
     /** The refunds to return to a list request, newest first; none while {@link #emptyNextRefundLists} or {@code LISTS_NOTHING} applies. */
     final List<Refund> listNewestFirstUnlessHidden(String payment) {
-        boolean hides = emptyListsLeftByPayment.merge(payment, -1, Integer::sum) >= 0
-                || violates(ContractViolation.LISTS_NOTHING);
+        boolean hides = hidesNextList(payment);
+        emptyListsLeftByPayment.merge(payment, -1, Integer::sum);
         return hides ? List.of() : refundsOf(payment).reversed();
+    }
+
+    final boolean hidesNextList(String payment) {
+        return emptyListsLeftByPayment.getOrDefault(payment, 0) > 0 || violates(ContractViolation.LISTS_NOTHING);
     }
 
     /** The refund to return to a request for this id; always empty under {@link ContractViolation#FINDS_NO_REFUND_BY_ID}. */

@@ -1,4 +1,5 @@
 package dev.refundfence.fake;
+import java.util.stream.Stream;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -261,7 +262,7 @@ public final class FakeStripe extends FakeProvider {
 
     /** Builds the JSON of the event {@code charge.refunded}, with the payment's refunded total, without sending it. */
     public synchronized String chargeRefundedEventJson(String id, String payment) {
-        return eventJson(id, "charge.refunded", chargeJson(payment(payment)));
+        return eventJson(id, "charge.refunded", chargeJson(payment(payment), false));
     }
 
     @Override
@@ -409,12 +410,16 @@ public final class FakeStripe extends FakeProvider {
                     : new Response(200, balanceJson);
         }
         String id = request.pathSegment(3);
+        String expanded = request.query().getOrDefault("expand[]", "");
+        if (id.isEmpty() && request.pathSegment(2).matches("charges|payment_intents")) {
+            return paymentsPage(request, expanded.startsWith("data.") ? expanded.substring("data.".length()) : "");
+        }
         String queried = findRefund(id).map(Refund::payment).orElse(id.isEmpty() ? named : paymentOf(id));
         if (!isInAccount(queried, accountOf(request))) {
             return error(CommonError.NOT_FOUND);
         }
         if (request.pathSegment(2).equals("charges")) {
-            return chargeById(request.pathSegment(3));
+            return chargeById(id, expanded);
         }
         if (request.pathSegment(2).equals("refunds")) {
             return request.pathSegment(3).isEmpty()
@@ -429,7 +434,7 @@ public final class FakeStripe extends FakeProvider {
         }
         return request.pathSegment(2).equals("disputes")
                 ? listResponse(List.of(disputeJson(payment)), false)
-                : intentResponse(payment, "latest_charge".equals(request.query().get("expand[]")));
+                : new Response(200, intentJson(payment, expanded));
     }
 
     @Override
@@ -442,6 +447,36 @@ public final class FakeStripe extends FakeProvider {
             case INTERNAL -> error(500, "api_error", "\"param\":\"\"");
             case NOT_FOUND -> error(404, "invalid_request_error", "\"code\":\"resource_missing\"");
         };
+    }
+
+    /** A page of the account's charges, failed ones included, or of its payment intents. The newest comes first. */
+    private Response paymentsPage(Request request, String expanded) {
+        boolean ofCharges = request.pathSegment(2).equals("charges");
+        List<String> ids = payments.keySet().stream()
+                .filter(payment -> isInAccount(payment, accountOf(request)) && (ofCharges || !isCharge(payment)))
+                .flatMap(payment -> ofCharges ? chargesOf(payment) : Stream.of(payment))
+                .toList()
+                .reversed();
+        String before = request.query().get("ending_before");
+        String cursor = request.query().getOrDefault("starting_after", before);
+        int at = cursor == null ? -1 : ids.indexOf(cursor);
+        int limit = Integer.parseInt(request.query().getOrDefault("limit", "10"));
+        if ((cursor != null && at < 0) || limit > 100) {
+            return error(400, "invalid_request_error", "\"message\":\"Invalid cursor or limit\"");
+        }
+        int from = before == null ? at + 1 : Math.max(0, at - limit);
+        int to = before == null ? Math.min(ids.size(), from + limit) : at;
+        return listResponse(
+                ids.subList(from, to).stream()
+                        .map(id -> ofCharges ? chargeById(id, expanded).body() : intentJson(payment(id), expanded))
+                        .toList(),
+                before == null ? to < ids.size() : from > 0);
+    }
+
+    /** Oldest first. */
+    private Stream<String> chargesOf(String payment) {
+        String failed = chargeOf(payment) + FAILED_CHARGE_SUFFIX;
+        return failedChargeIds.contains(failed) ? Stream.of(failed, chargeOf(payment)) : Stream.of(chargeOf(payment));
     }
 
     private Response refundsPage(String payment, Request request) {
@@ -473,7 +508,7 @@ public final class FakeStripe extends FakeProvider {
         return isCharge(payment) ? "null" : "\"" + payment + "\"";
     }
 
-    private Response chargeById(String id) {
+    private Response chargeById(String id, String expanded) {
         if (failedChargeIds.contains(id)) {
             String payment = paymentOf(id.substring(0, id.length() - FAILED_CHARGE_SUFFIX.length()));
             return new Response(200, """
@@ -486,15 +521,22 @@ public final class FakeStripe extends FakeProvider {
                             payment(payment).captured()));
         }
         Payment payment = isCharge(id) ? payments.get(paymentOf(id)) : null;
-        return payment == null ? error(CommonError.NOT_FOUND) : new Response(200, chargeJson(payment));
+        return payment == null ? error(CommonError.NOT_FOUND) : new Response(200, chargeJson(payment, expanded.equals("refunds")));
     }
 
-    private String chargeJson(Payment payment) {
+    /** The field of a charge that has its ten newest refunds. */
+    private String refundsFieldJson(String payment) {
+        List<Refund> refunds = hidesNextList(payment) ? List.of() : refundsOf(payment).reversed();
+        Response page = listResponse(refunds.stream().limit(10).map(this::refundJson).toList(), refunds.size() > 10);
+        return "\"refunds\":" + page.body() + ",";
+    }
+
+    private String chargeJson(Payment payment, boolean withRefunds) {
         String id = payment.id();
         long rest = uncapturedAmounts.getOrDefault(id, 0L);
         return """
             {"id":"%s","object":"charge","status":"succeeded","payment_intent":%s,"currency":"%s","amount":%s,\
-            "amount_captured":%s,"amount_refunded":%s,"disputed":%s,%s"application_fee_amount":%s}\
+            "amount_captured":%s,"amount_refunded":%s,"disputed":%s,%s%s"application_fee_amount":%s}\
             """.formatted(
                         chargeOf(id),
                         intentIdJson(id),
@@ -503,26 +545,28 @@ public final class FakeStripe extends FakeProvider {
                         payment.captured(),
                         Math.max(0, rest + paidOrPendingTotal(id) - amountsLeftOutOfTotal.getOrDefault(id, 0L)),
                         disputeStatusByPayment.containsKey(id),
-                        applicationFees.containsKey(id) ? "\"transfer\":\"tr_1\"," : "",
+ withRefunds ? refundsFieldJson(id) : "",
+ applicationFees.containsKey(id) ? "\"transfer\":\"tr_1\"," : "",
                         directChargeFees.containsKey(id) ? directChargeFees.get(id) : applicationFees.get(id));
     }
 
-    private Response intentResponse(Payment payment, boolean withCharge) {
+    private String intentJson(Payment payment, String expanded) {
         String id = payment.id();
         if (uncollectedStatusByPayment.containsKey(id)) {
-            return new Response(200, """
+            return """
                 {"id":"%s","object":"payment_intent","status":"%s","amount":%s,"amount_received":0,"currency":"%s"}\
-                """.formatted(
-                            id, uncollectedStatusByPayment.get(id), payment.captured(), lowerCaseCurrencyOf(id)));
+                """.formatted(id, uncollectedStatusByPayment.get(id), payment.captured(), lowerCaseCurrencyOf(id));
         }
-        return new Response(200, """
+        return """
             {"id":"%s","object":"payment_intent","amount_received":%s,"currency":"%s",%s"latest_charge":%s}\
             """.formatted(
                 id,
                 payment.captured(),
                 lowerCaseCurrencyOf(id),
                 applicationFees.containsKey(id) ? "\"transfer_data\":{\"destination\":\"" + DESTINATION + "\"}," : "",
-                withCharge ? chargeJson(payment) : "\"" + chargeOf(id) + "\""));
+                expanded.startsWith("latest_charge")
+                        ? chargeJson(payment, expanded.equals("latest_charge.refunds"))
+                        : "\"" + chargeOf(id) + "\"");
     }
 
     private String disputeJson(Payment payment) {

@@ -1,4 +1,5 @@
 package dev.refundfence.fake;
+import java.util.LinkedHashMap;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -43,7 +44,9 @@ public abstract class ProviderRecords {
     static final Map<String, String> OTHER_SYSTEM_REFERENCES =
             Map.of("reference", "old-system/return-1", "invoice_id", "return-1", "metadata", "{\"return\":\"1\"}");
 
-    final Map<String, Payment> payments = new HashMap<>();
+    /** Oldest first. */
+    final Map<String, Payment> payments = new LinkedHashMap<>();
+
     final Map<String, Long> authorisedAmounts = new HashMap<>();
     final Map<String, String> disputeStatusByPayment = new HashMap<>();
     final Map<String, String> uncollectedStatusByPayment = new HashMap<>();

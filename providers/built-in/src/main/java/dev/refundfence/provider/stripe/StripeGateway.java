@@ -1,4 +1,5 @@
 package dev.refundfence.provider.stripe;
+import java.util.Map;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.provider.ExportFormat;
@@ -82,6 +83,18 @@ final class StripeGateway extends HttpGateway {
         return StripePayments.findPayment(id, seller, path -> get(path, seller));
     }
 
+    @Override
+    public boolean listsPayments() {
+        return true;
+    }
+
+    @Override
+    public Map<String, FoundPayment> listPaymentsNextTo(String id, @Nullable String seller, Neighbors which)
+            throws PaymentReadException {
+        requirePaymentId(id);
+        return StripePayments.listNextTo(id, seller, which, path -> get(path, seller));
+    }
+
     /** Throws {@link IllegalArgumentException} for a malformed payment id, or an amount that Stripe cannot express. */
     @Override
     public String render(SendRequest send) {
@@ -137,8 +150,17 @@ final class StripeGateway extends HttpGateway {
     @Override
     public PaymentResult readPayment(PaymentQuery query) {
         requirePaymentId(query.providerPaymentId());
-        PaymentResult result =
-                StripePayments.read(query, contract().lookup().maxRequests(), path -> get(path, query.seller()));
+        return withConnectCheck(query, StripePayments.read(query, contract().lookup().maxRequests(), path -> get(path, query.seller())));
+    }
+
+    @Override
+    public @Nullable PaymentResult readPaymentInOneRequest(PaymentQuery query) {
+        requirePaymentId(query.providerPaymentId());
+        PaymentResult result = StripePayments.readInOneRequest(query, path -> get(path, query.seller()));
+        return result == null ? null : withConnectCheck(query, result);
+    }
+
+    private PaymentResult withConnectCheck(PaymentQuery query, PaymentResult result) {
         if (!(result.read() instanceof PaymentRead.Described shown)) {
             return result;
         }

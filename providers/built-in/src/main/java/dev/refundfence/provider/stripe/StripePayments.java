@@ -1,4 +1,7 @@
 package dev.refundfence.provider.stripe;
+import dev.refundfence.provider.ProviderGateway.Neighbors;
+import java.util.HashMap;
+import java.util.Map;
 
 import static dev.refundfence.provider.PaymentReadException.requireField;
 import static dev.refundfence.provider.PaymentReadException.requireReadable;
@@ -44,6 +47,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class StripePayments {
 
+    private static final String EXPAND = "expand%5B%5D=";
     private static final String LATEST_CHARGE_FIELD = "latest_charge";
     private static final String UNCAPTURED_RELEASE_CATEGORY = "partial_capture_reversal";
     private static final String PLATFORM_TRANSFER_MESSAGE =
@@ -96,13 +100,66 @@ final class StripePayments {
         return new PaymentResult(read, payment.listedRefundsAsEvents(), payment.disputes, refundedMinor);
     }
 
-    /** See {@link dev.refundfence.provider.ProviderGateway#findPayment}. The id must be valid. Takes one request, and a second if anything is refunded. */
+    /** See {@link dev.refundfence.provider.ProviderGateway#findPayment}. The id must be valid. Takes one request, and a
+     * second if the payment has more refunds than the ten that Stripe includes in a charge. */
     static FoundPayment findPayment(String id, @Nullable String seller, Function<String, HttpResult> get)
             throws PaymentReadException {
         StripePayments payment = new StripePayments(id, seller, get, 1);
-        StripeBody found = payment.fetchChargeOrIntent();
-        if (!payment.isChargeOfIntent(found)) {
-            return payment.toFoundPayment(id, found);
+        return payment.toFoundPayment(payment.fetchWithRefunds());
+    }
+
+    /** See {@link dev.refundfence.provider.ProviderGateway#listPaymentsNextTo}. The id must be valid. */
+    static Map<String, FoundPayment> listNextTo(
+            String id, @Nullable String seller, Neighbors which, Function<String, HttpResult> get)
+            throws PaymentReadException {
+        var cursor = new StripePayments(id, seller, get, 1);
+        // Stripe lists the newest payment first.
+        StripeBody page = cursor.fetchPayments("?limit=" + MAX_PAGE_SIZE
+                + (which == Neighbors.OLDER ? "&starting_after=" : "&ending_before=") + id
+                + "&" + EXPAND + "data." + cursor.refundsField());
+        Map<String, FoundPayment> found = new HashMap<>();
+        for (StripeBody item : requireField(page.items(), "data")) {
+            fromListItem(item).ifPresent(payment -> found.put(item.string("id"), payment));
+        }
+        return found;
+    }
+
+    /** Empty if the payment must be fetched by its ID, which then gives the missing refunds or the error. */
+    private static Optional<FoundPayment> fromListItem(StripeBody item) {
+        var payment = new StripePayments(item.string("id"), null, _ -> new NeverSent("too_many_requests"), 1);
+        try {
+            return Optional.of(payment.toFoundPayment(item));
+        } catch (PaymentReadException | IllegalArgumentException needsOwnRequest) {
+            return Optional.empty();
+        }
+    }
+
+    /**
+     * See {@link dev.refundfence.provider.ProviderGateway#readPaymentInOneRequest}. Returns null unless the charge includes all its
+     * refunds, and they have finished and add up to its total. A dispute or a partial capture also needs {@link #read}.
+     */
+    static @Nullable PaymentResult readInOneRequest(PaymentQuery query, Function<String, HttpResult> get) {
+        var reader = new StripePayments(query.providerPaymentId(), query.seller(), get, 1);
+        try {
+            StripeBody payment = reader.fetchWithRefunds();
+            if (reader.isChargeOfIntent(payment) || !reader.includedRefunds(payment).isLastPage()) {
+                return null;
+            }
+            FoundPayment found = reader.toFoundPayment(payment);
+            Long refundedMinor = found.refundedMinor();
+            if (refundedMinor == null || refundedMinor == 0) {
+                return null;
+            }
+            PaymentRead read = reader.describe(payment, found.captured(), RefundCoverage.EXPLAINED);
+            return new PaymentResult(read, reader.listedRefundsAsEvents(), List.of(), refundedMinor);
+        } catch (PaymentReadException missing) {
+            return new PaymentResult(new PaymentRead.NoResponse(missing.notSent()));
+        }
+    }
+
+    private FoundPayment toFoundPayment(StripeBody found) throws PaymentReadException {
+        if (!isChargeOfIntent(found)) {
+            return toFoundPayment(paymentId, found);
         }
         // A later charge may have paid the same payment intent. But a client that sends the failed charge's id
         // evidently does not know of that success, so reject the id instead of replacing it by the intent's.
@@ -113,7 +170,7 @@ final class StripePayments {
         String intent = found.idIn("payment_intent");
         requireReadable(StripeRequest.isPaymentId(intent) && !StripeRequest.isChargeId(intent), "payment_intent");
         // An intent has at most one charge that has not failed, so that charge's amounts are the intent's.
-        return payment.toFoundPayment(intent, found);
+        return toFoundPayment(intent, found);
     }
 
     private FoundPayment toFoundPayment(String storedId, StripeBody payment) throws PaymentReadException {
@@ -132,10 +189,18 @@ final class StripePayments {
         if (total == null || total.minor() == 0) {
             return new FoundPayment(storedId, captured, total == null ? null : Long.valueOf(0));
         }
-        FoundPayment found = fetchAndAddRefunds()
-                ? FoundPayment.of(storedId, captured, total.minor(), listedRefundsAsEvents())
+        if (includedRefunds(payment).isLastPage()) {
+            addRefunds(includedRefunds(payment));
+            return FoundPayment.of(storedId, captured, total.minor(), listedRefundsAsEvents());
+        }
+        FoundPayment found = fetchAndAddRefunds() ? FoundPayment.of(storedId, captured, total.minor(), listedRefundsAsEvents())
                 : new FoundPayment(storedId, captured);
         return found.withRequests(2);
+    }
+
+    /** The page of refunds in the payment's charge. It has no fields unless the request expanded {@link #refundsField}. */
+    private StripeBody includedRefunds(StripeBody payment) {
+        return chargeOf(payment).object("refunds");
     }
 
     // They get no PaymentHint, because a hint would make the application read this payment again.
@@ -230,6 +295,11 @@ final class StripePayments {
         RefundCoverage refunds = matchesOurRecords && refunded == 0
                 ? RefundCoverage.EXPLAINED
                 : listAndAssessRefunds(query, charge, captured.currency(), matchesOurRecords);
+        return describe(payment, captured, refunds);
+    }
+
+    private PaymentRead describe(StripeBody payment, Money captured, RefundCoverage refunds) {
+        StripeBody charge = chargeOf(payment);
         return new PaymentRead.Described(
                 captured,
                 charge.idIn("source_transfer").isEmpty() ? null : PLATFORM_TRANSFER_MESSAGE,
@@ -432,16 +502,23 @@ final class StripePayments {
         Optional<String> last = Optional.empty();
         for (int pages = 0; pages < maxPages; pages++) {
             StripeBody page = fetch(refundsPagePath(last), "Refunds");
-            for (StripeBody item : requireField(page.items(), "refunds.data")) {
-                last = Optional.of(requireField(item.parseRefund(), "refunds." + item.invalidRefundField())
-                        .id());
-                listedRefunds.add(item);
-            }
+            Optional<String> lastOfPage = addRefunds(page);
             if (page.isLastPage()) {
                 return true;
             }
+            last = lastOfPage.isPresent() ? lastOfPage : last;
         }
         return false;
+    }
+
+    /** Adds the page to {@link #listedRefunds}, and returns the ID of its last refund. */
+    private Optional<String> addRefunds(StripeBody page) throws PaymentReadException {
+        Optional<String> last = Optional.empty();
+        for (StripeBody item : requireField(page.items(), "refunds.data")) {
+            last = Optional.of(requireField(item.parseRefund(), "refunds." + item.invalidRefundField()).id());
+            listedRefunds.add(item);
+        }
+        return last;
     }
 
     /** Fetches the charge, to tell whether this is a real refund or only the release of an uncaptured amount. */
@@ -526,7 +603,7 @@ final class StripePayments {
      * refundable balances.
      */
     private StripeBody fetchPayment() throws PaymentReadException {
-        StripeBody payment = fetchChargeOrIntent();
+        StripeBody payment = fetchChargeOrIntent(StripeRequest.isChargeId(paymentId) ? "" : "?" + EXPAND + LATEST_CHARGE_FIELD);
         if (isChargeOfIntent(payment)) {
             throw new PaymentReadException(new NotSent(
                     StopReason.PAYMENT_NOT_FOUND,
@@ -536,14 +613,25 @@ final class StripePayments {
         return payment;
     }
 
-    private StripeBody fetchChargeOrIntent() throws PaymentReadException {
-        StripeBody payment = StripeRequest.isChargeId(paymentId)
-                ? fetch("/v1/charges/" + paymentId, "Charges")
-                : fetch(
-                        "/v1/payment_intents/" + paymentId + "?expand%5B%5D=" + LATEST_CHARGE_FIELD,
-                        "PaymentIntents and Charges");
+    private StripeBody fetchWithRefunds() throws PaymentReadException {
+        return fetchChargeOrIntent("?" + EXPAND + refundsField());
+    }
+
+    private String refundsField() {
+        return StripeRequest.isChargeId(paymentId) ? "refunds" : LATEST_CHARGE_FIELD + ".refunds";
+    }
+
+    private StripeBody fetchChargeOrIntent(String query) throws PaymentReadException {
+        StripeBody payment = fetchPayments("/" + paymentId + query);
         requireReadable(payment.string("id").equals(paymentId), "id");
         return payment;
+    }
+
+    /** Requests charges or payment intents, whichever {@link #paymentId} is. {@code suffix} follows the path of their list. */
+    private StripeBody fetchPayments(String suffix) throws PaymentReadException {
+        return StripeRequest.isChargeId(paymentId)
+                ? fetch("/v1/charges" + suffix, "Charges")
+                : fetch("/v1/payment_intents" + suffix, "PaymentIntents and Charges");
     }
 
     /** Only an explicit null in "payment_intent" proves that a charge has no intent; with the field missing, it is assumed to have one. */

@@ -104,4 +104,13 @@ class StripeMockTest {
                         .payload())
                 .contains("\"object\":\"list\"");
     }
+
+    @Test
+    void accepts_the_requests_for_a_page_of_payments_and_for_included_refunds() throws Exception {
+        for (ProviderGateway.Neighbors which : ProviderGateway.Neighbors.values()) {
+            assertThat(gateway.listPaymentsNextTo("ch_1", null, which)).hasSize(1);
+            assertThat(gateway.listPaymentsNextTo("pi_1", null, which)).hasSize(1);
+        }
+        assertThat(gateway.findPayment("pi_1").providerPaymentId()).isEqualTo("pi_1");
+    }
 }
