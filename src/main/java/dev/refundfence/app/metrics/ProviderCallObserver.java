@@ -25,14 +25,22 @@ public final class ProviderCallObserver {
 
     /** The tag {@code kind} for each method of {@link ProviderGateway} that makes requests. */
     private static final Map<String, String> KIND_TAG_BY_METHOD = Map.of(
-            "send", "send",
-            "lookUp", "lookup",
-            "find", "lookup",
-            "readPayment", "read_payment",
-            "readPaymentInOneRequest", "read_payment",
-"findPayment", "find_payment",
-"listPaymentsNextTo", "list_payments",
-            "balance", "balance");
+            "send",
+            "send",
+            "lookUp",
+            "lookup",
+            "find",
+            "lookup",
+            "readPayment",
+            "read_payment",
+            "readPaymentInOneRequest",
+            "read_payment",
+            "findPayment",
+            "find_payment",
+            "listPaymentsNextTo",
+            "list_payments",
+            "balance",
+            "balance");
 
     private final ObservationRegistry registry;
 

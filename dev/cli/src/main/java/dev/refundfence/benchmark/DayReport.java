@@ -54,7 +54,7 @@ record DayReport(
         List<Call> checkCalls = callsIn(check.from(), check.until()).stream()
                 .filter(call -> !call.text().contains(SINGLE_PREFIX))
                 .toList();
-        
+
         List<Call> refundCalls = callsIn(refunds.from(), refunds.until());
         long paid = refundCalls.stream()
                 .filter(call -> call.isSend() && call.status() == 200)

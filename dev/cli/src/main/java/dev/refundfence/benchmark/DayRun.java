@@ -144,7 +144,8 @@ final class DayRun {
 
     /** Stripe's export of payments names each only by its charge, and has the newest first. */
     private static String exportCsv(List<String> ids) {
-        return ids.reversed().stream().map(id -> FakeStripe.chargeOf(id) + ",2026-11-02 10:00:00,50.00,0.00,eur,true,Paid\n")
+        return ids.reversed().stream()
+                .map(id -> FakeStripe.chargeOf(id) + ",2026-11-02 10:00:00,50.00,0.00,eur,true,Paid\n")
                 .collect(Collectors.joining(
                         "", "id,Created date (UTC),Amount,Amount Refunded,Currency,Captured,Status\n", ""));
     }

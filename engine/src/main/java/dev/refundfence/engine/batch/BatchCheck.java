@@ -1,5 +1,4 @@
 package dev.refundfence.engine.batch;
-import dev.refundfence.provider.ProviderGateway.FoundPayment;
 
 import static dev.refundfence.engine.schema.Tables.BATCHES;
 import static dev.refundfence.engine.schema.Tables.BATCH_LINES;
@@ -39,6 +38,7 @@ import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import dev.refundfence.engine.types.BatchState;
 import dev.refundfence.engine.types.LineVerdict;
 import dev.refundfence.engine.types.Requester;
+import dev.refundfence.provider.ProviderGateway.FoundPayment;
 import dev.refundfence.refund.IntakeResult;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RejectionCode;

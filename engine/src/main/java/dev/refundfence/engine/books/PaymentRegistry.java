@@ -1,5 +1,4 @@
 package dev.refundfence.engine.books;
-import java.util.Map;
 
 import static dev.refundfence.engine.schema.Tables.PAYMENTS;
 
@@ -12,6 +11,7 @@ import dev.refundfence.engine.db.OperatorActions;
 import dev.refundfence.engine.db.Tx;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import dev.refundfence.sql.DuplicateKeyException;
+import java.util.Map;
 import java.util.Objects;
 
 /** Stores a payment, corrects it, or moves it to another caller. Its outflows and disputes follow its ID at the provider. */

@@ -1,6 +1,4 @@
 package dev.refundfence.engine.books;
-import java.util.TreeMap;
-import java.util.Map;
 
 import static dev.refundfence.engine.schema.Tables.PAYMENTS;
 import static dev.refundfence.engine.schema.Tables.PAYMENT_ALIASES;
@@ -18,7 +16,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.jooq.Record1;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
@@ -141,8 +141,9 @@ public final class Payments implements KnownPayments {
     // Sorted, so that two checks of the same export cannot deadlock.
     static int addAliases(Tx tx, Map<String, Payment.ProviderRef> paymentByAlias) {
         List<PaymentAliasesRecord> rows = new ArrayList<>();
-        new TreeMap<>(paymentByAlias).forEach((alias, at) ->
-                rows.add(new PaymentAliasesRecord(alias, at.provider(), at.account(), at.providerPaymentId())));
+        new TreeMap<>(paymentByAlias)
+                .forEach((alias, at) ->
+                        rows.add(new PaymentAliasesRecord(alias, at.provider(), at.account(), at.providerPaymentId())));
         return tx.insertInto(PAYMENT_ALIASES).set(rows).onDuplicateKeyIgnore().execute();
     }
 

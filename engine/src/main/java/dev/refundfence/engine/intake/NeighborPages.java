@@ -1,22 +1,22 @@
 package dev.refundfence.engine.intake;
-import java.util.stream.Stream;
-import java.util.Comparator;
-import java.util.Optional;
 
-import dev.refundfence.refund.ValidPaymentRequest.ProviderRef;
 import dev.refundfence.provider.ProviderGateway.FoundPayment;
 import dev.refundfence.provider.ProviderGateway.Neighbors;
+import dev.refundfence.refund.ValidPaymentRequest.ProviderRef;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.stream.Stream;
 
 /**
  * Fetches the payments of a batch's lines a page at a time, if they are neighbors in the provider's list.
@@ -60,9 +60,14 @@ final class NeighborPages {
         this.reads = reads;
         this.share = share;
         this.requests = requests;
-        this.wanted = payments.stream().filter(ref -> isInSameAccount(ref, payments.iterator().next())).toList();
-        this.firstPages = wanted.size() >= MIN_PAYMENTS && reads.canListPayments(wanted.getFirst().provider())
-                ? Stream.of(Neighbors.values()).map(side -> startPage(0, side, Set.of())).toList()
+        this.wanted = payments.stream()
+                .filter(ref -> isInSameAccount(ref, payments.iterator().next()))
+                .toList();
+        this.firstPages = wanted.size() >= MIN_PAYMENTS
+                        && reads.canListPayments(wanted.getFirst().provider())
+                ? Stream.of(Neighbors.values())
+                        .map(side -> startPage(0, side, Set.of()))
+                        .toList()
                 : List.of();
     }
 
@@ -114,7 +119,8 @@ final class NeighborPages {
         List<Integer> cursors = new ArrayList<>();
         int at = 0;
         while (at + 1 < wanted.size() && cursors.size() < MAX_PAGES_IN_FLIGHT) {
-            if (!known.contains(wanted.get(at + 1)) && unknownAfter(at, linesPerPage, known).size() >= MIN_HITS_PER_PAGE) {
+            if (!known.contains(wanted.get(at + 1))
+                    && unknownAfter(at, linesPerPage, known).size() >= MIN_HITS_PER_PAGE) {
                 cursors.add(at);
                 at += linesPerPage;
             } else {
@@ -137,7 +143,9 @@ final class NeighborPages {
                 payments.put(ref, found);
             }
         }
-        long hits = unknownAfter(cursor, LINES_AHEAD, known).stream().filter(payments::containsKey).count();
+        long hits = unknownAfter(cursor, LINES_AHEAD, known).stream()
+                .filter(payments::containsKey)
+                .count();
         return new Page(side, payments, (int) hits);
     }
 

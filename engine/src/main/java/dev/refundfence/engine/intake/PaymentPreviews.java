@@ -1,6 +1,4 @@
 package dev.refundfence.engine.intake;
-import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.books.KnownPayments;
@@ -25,6 +23,8 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -102,8 +102,10 @@ public final class PaymentPreviews {
         Map<ProviderRef, FetchResult> results = fetchOnce(payments, startWithin, pages::hasFoundNeighbors);
         if (pages.hasFoundNeighbors()) {
             pages.fetchRest(results.keySet(), startWithin)
-                    .forEach((ref, found) -> results.putIfAbsent(ref, toResult(() -> ThrottledReads.requirePaid(found))));
-            List<ProviderRef> unlisted = payments.stream().filter(ref -> !results.containsKey(ref)).toList();
+                    .forEach((ref, found) ->
+                            results.putIfAbsent(ref, toResult(() -> ThrottledReads.requirePaid(found))));
+            List<ProviderRef> unlisted =
+                    payments.stream().filter(ref -> !results.containsKey(ref)).toList();
             results.putAll(fetchOnce(unlisted, startWithin, () -> false));
         }
         // About one request in twenty gets a 429 when the rate limit is shared. Retry those, so that the batch check
@@ -119,7 +121,8 @@ public final class PaymentPreviews {
         return results;
     }
 
-    private Map<ProviderRef, FetchResult> fetchOnce(Collection<ProviderRef> payments, Duration startWithin, BooleanSupplier shouldStop) {
+    private Map<ProviderRef, FetchResult> fetchOnce(
+            Collection<ProviderRef> payments, Duration startWithin, BooleanSupplier shouldStop) {
         long startNanos = System.nanoTime();
         var inFlight = new Semaphore(MAX_REQUESTS_IN_FLIGHT);
         Map<ProviderRef, CompletableFuture<FetchResult>> started = new LinkedHashMap<>();
@@ -129,13 +132,15 @@ public final class PaymentPreviews {
                 continue;
             }
             inFlight.acquireUninterruptibly();
-            if (shouldStop.getAsBoolean() || System.nanoTime() - startNanos > startWithin.toNanos()
+            if (shouldStop.getAsBoolean()
+                    || System.nanoTime() - startNanos > startWithin.toNanos()
                     || !reads.awaitReadQuota(ref.provider(), SHARE_OF_RATE_LIMIT, 1)) {
                 break;
             }
             started.put(
                     ref,
-                    CompletableFuture.supplyAsync(() -> toResult(() -> reads.findAtProvider(ref, SHARE_OF_RATE_LIMIT)), requests)
+                    CompletableFuture.supplyAsync(
+                                    () -> toResult(() -> reads.findAtProvider(ref, SHARE_OF_RATE_LIMIT)), requests)
                             .whenComplete((fetched, failure) -> inFlight.release()));
         }
         Map<ProviderRef, FetchResult> results = new LinkedHashMap<>();
@@ -143,7 +148,9 @@ public final class PaymentPreviews {
         return results;
     }
 
-    private static FetchResult toResult(Supplier<@Nullable FoundPayment> find) { try { return new FetchResult(find.get(), null);
+    private static FetchResult toResult(Supplier<@Nullable FoundPayment> find) {
+        try {
+            return new FetchResult(find.get(), null);
         } catch (RejectedException rejected) {
             return new FetchResult(null, rejected.toResult());
         }
@@ -192,8 +199,7 @@ public final class PaymentPreviews {
         if (!(mustBeExact ? reads.canReadRefunds(provider) : readsEachPayment(provider))) {
             return new RefundedAmount(0, false, 0);
         }
-        ProviderGateway.PaymentResult result =
-                reads.fetchOrReject(payment).result();
+        ProviderGateway.PaymentResult result = reads.fetchOrReject(payment).result();
         var read = (PaymentRead.Described) result.read();
         if (read.capture() == Capture.ENDED) {
             throw ThrottledReads.rejectionOfUnpaidPayment();

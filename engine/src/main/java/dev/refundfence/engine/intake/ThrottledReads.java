@@ -1,8 +1,4 @@
 package dev.refundfence.engine.intake;
-import dev.refundfence.provider.PaymentQuery;
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
-import java.util.HashMap;
 
 import dev.refundfence.engine.books.Payment;
 import dev.refundfence.engine.books.Payments;
@@ -12,6 +8,7 @@ import dev.refundfence.engine.intake.RegistrationResult.RejectedException;
 import dev.refundfence.engine.refund.rules.SendRules;
 import dev.refundfence.engine.worker.PaymentReader;
 import dev.refundfence.engine.worker.Providers;
+import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.PaymentReadException;
 import dev.refundfence.provider.ProviderGateway;
@@ -21,6 +18,7 @@ import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.RejectionCode;
 import dev.refundfence.refund.ValidPaymentRequest;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -30,6 +28,8 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Reads payments from their providers for somebody who is waiting. These reads skip the refunds' queue, so they get only a share of a
@@ -38,7 +38,6 @@ import org.jspecify.annotations.Nullable;
 public final class ThrottledReads {
 
     private static final Logger LOG = LoggerFactory.getLogger(ThrottledReads.class);
-
 
     // The limit is per provider, so that a provider that hangs does not block registrations at the others.
     private static final int MAX_CONCURRENT_CALLS = 4;
@@ -138,14 +137,16 @@ public final class ThrottledReads {
             if (result != null) {
                 return new PaymentReader.Fetched(query, result, beganNanos);
             }
-            readQuota.countMadeRequests(provider, SHARE_OF_RATE_LIMIT * currentRateLimit(provider), REQUESTS_PER_PAYMENT_READ - 1);
+            readQuota.countMadeRequests(
+                    provider, SHARE_OF_RATE_LIMIT * currentRateLimit(provider), REQUESTS_PER_PAYMENT_READ - 1);
             return reader.fetch(query, declaredRefundIds);
         }));
     }
 
     private static PaymentReader.Fetched requireShown(PaymentReader.Fetched fetched) {
         if (fetched.result().read() instanceof PaymentRead.NoResponse missing) {
-            throw rejectionForFailedRead(fetched.query().provider(), fetched.query().seller(), missing.notSent());
+            throw rejectionForFailedRead(
+                    fetched.query().provider(), fetched.query().seller(), missing.notSent());
         }
         return fetched;
     }
@@ -181,7 +182,8 @@ public final class ThrottledReads {
      * Lists this payment's neighbors by their IDs, within that share of the rate limit. Empty if that fails for any reason. The payments
      * are then fetched one by one, and each line gets its own error.
      */
-    Map<String, FoundPayment> listNextTo(ValidPaymentRequest.ProviderRef ref, ProviderGateway.Neighbors which, double share) {
+    Map<String, FoundPayment> listNextTo(
+            ValidPaymentRequest.ProviderRef ref, ProviderGateway.Neighbors which, double share) {
         try {
             ProviderGateway gateway = resolver.requireGateway(ref);
             return awaitReadQuota(ref.provider(), share, 1)
@@ -199,7 +201,9 @@ public final class ThrottledReads {
         found.forEach((ref, payment) -> {
             if (!payment.providerPaymentId().equals(ref.providerPaymentId())) {
                 String account = resolver.requireGateway(ref).account();
-                paymentByAlias.put(ref.providerPaymentId(), new Payment.ProviderRef(ref.provider(), account, payment.providerPaymentId()));
+                paymentByAlias.put(
+                        ref.providerPaymentId(),
+                        new Payment.ProviderRef(ref.provider(), account, payment.providerPaymentId()));
             }
         });
         if (!paymentByAlias.isEmpty()) {
@@ -217,8 +221,8 @@ public final class ThrottledReads {
             throw rejectionForFailedRead(ref.provider(), ref.seller(), missing.notSent());
         }
         if (found != null) {
- storeAliases(Map.of(ref, found));
- }
+            storeAliases(Map.of(ref, found));
+        }
         if (found != null && found.requests() > 1) {
             readQuota.countMadeRequests(ref.provider(), share * currentRateLimit(ref.provider()), found.requests() - 1);
         }

@@ -62,7 +62,8 @@ public final class SeenAmounts {
      */
     public static void addNewRefund(LockedPayment payment, Requester requester, long minor) {
         // If the refunds can be summed, all that are paid or pending are the shop's own.
-        if (payment.row().getExternalMinor() == 0 || (requester instanceof Requester.Shop && payment.canLoadRefundsAsSum())) {
+        if (payment.row().getExternalMinor() == 0
+                || (requester instanceof Requester.Shop && payment.canLoadRefundsAsSum())) {
             return;
         }
         CompleteBooks books = payment.allBooks();

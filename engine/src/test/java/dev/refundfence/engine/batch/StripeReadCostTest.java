@@ -1,67 +1,37 @@
 package dev.refundfence.engine.batch;
+import dev.refundfence.engine.types.LineVerdict;
 
-import static dev.refundfence.engine.StoreFixture.ACCOUNT;
 import static dev.refundfence.engine.StoreFixture.LEDGER;
 import static dev.refundfence.engine.StoreFixture.SHOP;
+import static dev.refundfence.engine.schema.Tables.PAYMENT_ALIASES;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.tuple;
+
 import dev.refundfence.core.EarlierRefund;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
-import dev.refundfence.engine.Engine;
-import dev.refundfence.engine.StoreFixture;
-import dev.refundfence.engine.books.Origin;
-import dev.refundfence.engine.db.Scope;
-import dev.refundfence.engine.dispatch.LowBalances;
-import dev.refundfence.engine.dispatch.LowBalances.LowBalance;
-import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.AuditInfo;
-import dev.refundfence.engine.evidence.WebhookInbox;
 import dev.refundfence.engine.intake.RegistrationResult;
-import dev.refundfence.engine.intake.Registrations;
-import dev.refundfence.engine.intake.RequestSource;
-import dev.refundfence.engine.refund.Holds;
-import dev.refundfence.engine.refund.Jobs;
-import dev.refundfence.engine.report.BacklogCounts;
-import dev.refundfence.engine.report.WorkList;
-import dev.refundfence.engine.types.BatchState;
 import dev.refundfence.engine.worker.Providers;
-import dev.refundfence.fake.FakeProvider.Fault;
 import dev.refundfence.fake.FakeStripe;
-import dev.refundfence.provider.PaymentHint;
-import dev.refundfence.provider.ProviderContract;
-import dev.refundfence.provider.ProviderEvent;
+import dev.refundfence.fake.Request;
 import dev.refundfence.provider.ProviderGateway;
-import dev.refundfence.provider.ReportedRefund;
-import dev.refundfence.provider.Response;
-import dev.refundfence.provider.WebhookMessage;
 import dev.refundfence.provider.stripe.StripeProvider;
 import dev.refundfence.provider.testkit.TestAccount;
-import dev.refundfence.refund.CancellationResult;
-import dev.refundfence.refund.IntakeResult;
-import dev.refundfence.refund.RefundState;
-import dev.refundfence.refund.RejectionCode;
 import dev.refundfence.refund.ValidPaymentRequest;
-import dev.refundfence.refund.ValidRefundRequest;
 import java.io.IOException;
-import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.function.IntFunction;
+import java.util.Random;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
-import java.util.Arrays;
-import dev.refundfence.fake.Request;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Random;
-import java.util.concurrent.CopyOnWriteArrayList;
-import static dev.refundfence.engine.schema.Tables.PAYMENT_ALIASES;
-import java.time.Instant;
 
 /** How many requests Stripe's real adapter makes for a batch's check and for an import. Each payment has 100.00 captured. */
 @Tag("service")
@@ -98,7 +68,9 @@ class StripeReadCostTest {
 
         assertThat(lines).allMatch(line -> line.verdict() == LineVerdict.READY);
         assertThat(lines.get(150).amount()).isEqualTo(euros(9_500));
-        assertThat(requests).as("three pages, the other side, and the first line").hasSize(5);
+        assertThat(requests)
+                .as("three pages, the other side, and the first line")
+                .hasSize(5);
         Integer aliases = fixture.store.transactions.read(sql -> sql.fetchCount(PAYMENT_ALIASES));
         assertThat(aliases).isEqualTo(prefix.equals("ch_") ? 301 : 0);
     }
@@ -155,7 +127,9 @@ class StripeReadCostTest {
         ids.add(prefix + "typo");
         if (seller != null) {
             stripe.captureDirectCharge(seller, "pi_0", 10_000, "EUR", 0);
-            IntStream.range(1, 30).filter(n -> n < 8 || n > 12).forEach(n -> stripe.captureDirectCharge(seller, "pi_" + n, 10_000, "EUR", 500));
+            IntStream.range(1, 30)
+                    .filter(n -> n < 8 || n > 12)
+                    .forEach(n -> stripe.captureDirectCharge(seller, "pi_" + n, 10_000, "EUR", 500));
         }
 
         List<LineResult> listed = preview(ids, seller);
@@ -164,7 +138,9 @@ class StripeReadCostTest {
         List<LineResult> single = preview(ids.reversed(), seller).reversed();
 
         assertThat(requests).anyMatch(request -> request.path().endsWith("/" + prefix + 1));
-        assertThat(listed).map(StripeReadCostTest::shown).isEqualTo(single.stream().map(StripeReadCostTest::shown).toList());
+        assertThat(listed)
+                .map(StripeReadCostTest::shown)
+                .isEqualTo(single.stream().map(StripeReadCostTest::shown).toList());
         assertThat(listed.subList(0, 6))
                 .extracting(LineResult::amount)
                 .containsExactly(euros(10_000), euros(7_500), null, null, euros(10_000), euros(8_900));
@@ -208,9 +184,14 @@ class StripeReadCostTest {
     }
 
     private RegistrationResult importWith(long earlierMinor) {
-        return fixture.engine().registrations.register(new ValidPaymentRequest(
-                SHOP, "order-1", new ValidPaymentRequest.ProviderRef(LEDGER, null, "pi_0"), euros(10_000),
-                List.of(new EarlierRefund(earlierMinor, null, null, null))));
+        return fixture.engine()
+                .registrations
+                .register(new ValidPaymentRequest(
+                        SHOP,
+                        "order-1",
+                        new ValidPaymentRequest.ProviderRef(LEDGER, null, "pi_0"),
+                        euros(10_000),
+                        List.of(new EarlierRefund(earlierMinor, null, null, null))));
     }
 
     private long refundableMinor() {
@@ -227,15 +208,27 @@ class StripeReadCostTest {
     private List<LineResult> preview(List<String> ids, String seller) {
         List<BatchLine.Request> lines = ids.stream()
                 .map(id -> new BatchLine.Request(
-                        new OperationKey("k-" + id), id, null, null,
-                        new ValidPaymentRequest(SHOP, id, new ValidPaymentRequest.ProviderRef(LEDGER, null, id, seller), null),
-                        null, Map.of()))
+                        new OperationKey("k-" + id),
+                        id,
+                        null,
+                        null,
+                        new ValidPaymentRequest(
+                                SHOP, id, new ValidPaymentRequest.ProviderRef(LEDGER, null, id, seller), null),
+                        null,
+                        Map.of()))
                 .toList();
         return fixture.lines(fixture.checked(BatchFixture.ANN, lines));
     }
 
     private static List<Object> shown(LineResult line) {
-        return Arrays.asList(line.key(), line.paymentId(), line.verdict(), line.amount(), line.code(), line.message(), line.warnings());
+        return Arrays.asList(
+                line.key(),
+                line.paymentId(),
+                line.verdict(),
+                line.amount(),
+                line.code(),
+                line.message(),
+                line.warnings());
     }
 
     private static boolean isPage(Request request) {

@@ -103,7 +103,11 @@ class ConsistencyCheckTest {
         assertThat(books.findInconsistencies())
                 .contains(new Inconsistency("outflows", "refund row " + -job, 0, 1_500))
                 .extracting(Inconsistency::what)
-                .contains("external_minor", "only_ordinary_refunds", "can_sum_refunds", "number of missing or outdated cases");
+                .contains(
+                        "external_minor",
+                        "only_ordinary_refunds",
+                        "can_sum_refunds",
+                        "number of missing or outdated cases");
         store.asOwner("UPDATE outflows SET job_id = -job_id WHERE job_id < 0");
     }
 

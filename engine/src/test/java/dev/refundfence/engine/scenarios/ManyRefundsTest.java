@@ -1,44 +1,21 @@
 package dev.refundfence.engine.scenarios;
-import org.junit.jupiter.api.BeforeEach;
-import dev.refundfence.refund.RefundState;
-import dev.refundfence.refund.IntakeResult;
-import dev.refundfence.refund.ValidRefundRequest;
-import dev.refundfence.provider.ReviewReason;
-import dev.refundfence.engine.types.Requester;
-import dev.refundfence.engine.MysqlProxy;
 
-import static dev.refundfence.engine.StoreFixture.LEDGER;
 import static org.assertj.core.api.Assertions.assertThat;
-import dev.refundfence.core.Money;
-import dev.refundfence.core.NextAction;
-import dev.refundfence.engine.Concurrently;
-import dev.refundfence.engine.Reports;
+
+import dev.refundfence.engine.MysqlProxy;
 import dev.refundfence.engine.StoreFixture;
-import dev.refundfence.engine.review.rules.Proposal;
-import dev.refundfence.engine.review.rules.ResolutionResult;
-import dev.refundfence.engine.review.rules.ResolutionResult.Obstacle;
 import dev.refundfence.engine.scenarios.DashboardProvider.Form;
-import dev.refundfence.engine.scenarios.DashboardProvider.Refund;
-import dev.refundfence.engine.types.Lane;
-import dev.refundfence.engine.types.OutflowState;
-import dev.refundfence.engine.types.Resolution;
-import dev.refundfence.provider.ProviderEvent;
-import dev.refundfence.provider.ProviderGateway;
-import dev.refundfence.provider.ReportedRefund;
-import dev.refundfence.provider.ReportedRefund.Status;
-import dev.refundfence.provider.Response;
-import dev.refundfence.provider.SendRequest;
-import dev.refundfence.refund.Fence;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.AutoClose;
+import dev.refundfence.engine.types.Requester;
+import dev.refundfence.provider.ReviewReason;
+import dev.refundfence.refund.IntakeResult;
+import dev.refundfence.refund.RefundState;
+import dev.refundfence.refund.ValidRefundRequest;
 import java.util.UUID;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /** A payment of 100.00 EUR has a dashboard refund of 0.40, and the shop then refunds it bit by bit. */
 @Tag("service")
@@ -56,9 +33,11 @@ class ManyRefundsTest {
 
     private final DashboardProvider provider = new DashboardProvider("shop-" + UUID.randomUUID());
     private final OnePayment books = new OnePayment(store, provider).register();
-    
-@BeforeEach
- void refundFortyCents() { refundInDashboard(40); }
+
+    @BeforeEach
+    void refundFortyCents() {
+        refundInDashboard(40);
+    }
 
     @Test
     void refund_loads_no_earlier_refunds_of_the_shop() {
@@ -103,7 +82,8 @@ class ManyRefundsTest {
 
     private long seenBy(Requester requester, long balanceMinor) {
         ValidRefundRequest plain = StoreFixture.request(provider.name, 10);
-        var request = new ValidRefundRequest(plain.key(), plain.paymentId(), plain.amount(), plain.extras(), null, false, balanceMinor);
+        var request = new ValidRefundRequest(
+                plain.key(), plain.paymentId(), plain.amount(), plain.extras(), null, false, balanceMinor);
         var accepted = (IntakeResult.Accepted) store.refundIntake.accept(request, requester);
         return store.rows.job(accepted.refund().jobId()).getSeenMinor();
     }
@@ -115,7 +95,8 @@ class ManyRefundsTest {
     }
 
     private long bytesSent() {
-        return store.transactions.read(sql -> sql.fetchSingle("SHOW SESSION STATUS LIKE 'Bytes_sent'").get(1, long.class));
+        return store.transactions.read(
+                sql -> sql.fetchSingle("SHOW SESSION STATUS LIKE 'Bytes_sent'").get(1, long.class));
     }
 
     private void pay(long minor) {

@@ -1,9 +1,9 @@
 package dev.refundfence.provider;
-import java.util.Map;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.provider.ProviderContract.LookupWay;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;

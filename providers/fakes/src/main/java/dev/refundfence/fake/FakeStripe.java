@@ -1,5 +1,4 @@
 package dev.refundfence.fake;
-import java.util.stream.Stream;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -12,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -521,13 +521,17 @@ public final class FakeStripe extends FakeProvider {
                             payment(payment).captured()));
         }
         Payment payment = isCharge(id) ? payments.get(paymentOf(id)) : null;
-        return payment == null ? error(CommonError.NOT_FOUND) : new Response(200, chargeJson(payment, expanded.equals("refunds")));
+        return payment == null
+                ? error(CommonError.NOT_FOUND)
+                : new Response(200, chargeJson(payment, expanded.equals("refunds")));
     }
 
     /** The field of a charge that has its ten newest refunds. */
     private String refundsFieldJson(String payment) {
-        List<Refund> refunds = hidesNextList(payment) ? List.of() : refundsOf(payment).reversed();
-        Response page = listResponse(refunds.stream().limit(10).map(this::refundJson).toList(), refunds.size() > 10);
+        List<Refund> refunds =
+                hidesNextList(payment) ? List.of() : refundsOf(payment).reversed();
+        Response page =
+                listResponse(refunds.stream().limit(10).map(this::refundJson).toList(), refunds.size() > 10);
         return "\"refunds\":" + page.body() + ",";
     }
 
@@ -545,8 +549,8 @@ public final class FakeStripe extends FakeProvider {
                         payment.captured(),
                         Math.max(0, rest + paidOrPendingTotal(id) - amountsLeftOutOfTotal.getOrDefault(id, 0L)),
                         disputeStatusByPayment.containsKey(id),
- withRefunds ? refundsFieldJson(id) : "",
- applicationFees.containsKey(id) ? "\"transfer\":\"tr_1\"," : "",
+                        withRefunds ? refundsFieldJson(id) : "",
+                        applicationFees.containsKey(id) ? "\"transfer\":\"tr_1\"," : "",
                         directChargeFees.containsKey(id) ? directChargeFees.get(id) : applicationFees.get(id));
     }
 

@@ -442,11 +442,12 @@ public sealed class PaymentBooks permits CompleteBooks {
     }
 
     private boolean isOrdinaryApartFrom(Predicate<Outflow> isIgnored) {
-                return readState == ReadState.NOT_NEEDED
+        return readState == ReadState.NOT_NEEDED
                 && providerLimit == null
                 && openRefunds().allMatch(Refund::isOfShop)
                 && refunds.values().stream().noneMatch(refund -> refund.state() == RefundState.PAID_ANOTHER_WAY)
-                && outflows.stream().filter(isIgnored.negate())
+                && outflows.stream()
+                        .filter(isIgnored.negate())
                         .noneMatch(outflow -> outflow.lowersBalance()
                                 ? !isSoleExpectedPayoutOfItsRefund(outflow)
                                         || !paysRefund(outflow, Refund::isOfShop)

@@ -109,15 +109,49 @@ class PaymentBooksTest {
 
     @Test
     void refunds_are_not_summed_while_one_has_seen_more_than_the_external_money() {
-        assertThat(withDashboardRefundOf500AndRefundThatSaw(500).canSumRefunds()).isTrue();
-        assertThat(withDashboardRefundOf500AndRefundThatSaw(501).canSumRefunds()).isFalse();
+        assertThat(withDashboardRefundOf500AndRefundThatSaw(500).canSumRefunds())
+                .isTrue();
+        assertThat(withDashboardRefundOf500AndRefundThatSaw(501).canSumRefunds())
+                .isFalse();
     }
 
     private static PaymentBooks withDashboardRefundOf500AndRefundThatSaw(long seenMinor) {
         Instant now = Instant.EPOCH;
-        var refund = new PaymentBooks.Refund(7, "ours", 3_000, Requester.SHOP, seenMinor, RefundState.READY, false, false, null, false, false, null, now, null);
+        var refund = new PaymentBooks.Refund(
+                7,
+                "ours",
+                3_000,
+                Requester.SHOP,
+                seenMinor,
+                RefundState.READY,
+                false,
+                false,
+                null,
+                false,
+                false,
+                null,
+                now,
+                null);
         OutflowStatus paid = OutflowStatus.NONE.afterProof(ReportedRefund.Status.SUCCEEDED, true, true, now);
-        var outflow = new Outflow(1, OutflowKind.REFUND, "re-1", null, false, new Money(500, "EUR"), paid, ReportSource.LOOKUP, false, null, now, now);
-        return new CompleteBooks(new Money(10_000, "EUR"), null, 50, List.of(refund), List.of(outflow), PaymentBooks.ReadState.NOT_NEEDED);
+        var outflow = new Outflow(
+                1,
+                OutflowKind.REFUND,
+                "re-1",
+                null,
+                false,
+                new Money(500, "EUR"),
+                paid,
+                ReportSource.LOOKUP,
+                false,
+                null,
+                now,
+                now);
+        return new CompleteBooks(
+                new Money(10_000, "EUR"),
+                null,
+                50,
+                List.of(refund),
+                List.of(outflow),
+                PaymentBooks.ReadState.NOT_NEEDED);
     }
 }

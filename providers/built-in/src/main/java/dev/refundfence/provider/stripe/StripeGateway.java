@@ -1,5 +1,4 @@
 package dev.refundfence.provider.stripe;
-import java.util.Map;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.provider.ExportFormat;
@@ -17,6 +16,7 @@ import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.common.HttpGateway;
 import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -150,7 +150,9 @@ final class StripeGateway extends HttpGateway {
     @Override
     public PaymentResult readPayment(PaymentQuery query) {
         requirePaymentId(query.providerPaymentId());
-        return withConnectCheck(query, StripePayments.read(query, contract().lookup().maxRequests(), path -> get(path, query.seller())));
+        return withConnectCheck(
+                query,
+                StripePayments.read(query, contract().lookup().maxRequests(), path -> get(path, query.seller())));
     }
 
     @Override

@@ -1,7 +1,4 @@
 package dev.refundfence.provider.stripe;
-import dev.refundfence.provider.ProviderGateway.Neighbors;
-import java.util.HashMap;
-import java.util.Map;
 
 import static dev.refundfence.provider.PaymentReadException.requireField;
 import static dev.refundfence.provider.PaymentReadException.requireReadable;
@@ -21,6 +18,7 @@ import dev.refundfence.provider.PaymentRead.Split;
 import dev.refundfence.provider.PaymentReadException;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderGateway.FoundPayment;
+import dev.refundfence.provider.ProviderGateway.Neighbors;
 import dev.refundfence.provider.ProviderGateway.PaymentResult;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.provider.ProviderOutcome.Declined;
@@ -32,7 +30,9 @@ import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.provider.stripe.StripeBody.StripeRefund;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
@@ -142,7 +142,8 @@ final class StripePayments {
         var reader = new StripePayments(query.providerPaymentId(), query.seller(), get, 1);
         try {
             StripeBody payment = reader.fetchWithRefunds();
-            if (reader.isChargeOfIntent(payment) || !reader.includedRefunds(payment).isLastPage()) {
+            if (reader.isChargeOfIntent(payment)
+                    || !reader.includedRefunds(payment).isLastPage()) {
                 return null;
             }
             FoundPayment found = reader.toFoundPayment(payment);
@@ -193,7 +194,8 @@ final class StripePayments {
             addRefunds(includedRefunds(payment));
             return FoundPayment.of(storedId, captured, total.minor(), listedRefundsAsEvents());
         }
-        FoundPayment found = fetchAndAddRefunds() ? FoundPayment.of(storedId, captured, total.minor(), listedRefundsAsEvents())
+        FoundPayment found = fetchAndAddRefunds()
+                ? FoundPayment.of(storedId, captured, total.minor(), listedRefundsAsEvents())
                 : new FoundPayment(storedId, captured);
         return found.withRequests(2);
     }
@@ -515,7 +517,8 @@ final class StripePayments {
     private Optional<String> addRefunds(StripeBody page) throws PaymentReadException {
         Optional<String> last = Optional.empty();
         for (StripeBody item : requireField(page.items(), "refunds.data")) {
-            last = Optional.of(requireField(item.parseRefund(), "refunds." + item.invalidRefundField()).id());
+            last = Optional.of(requireField(item.parseRefund(), "refunds." + item.invalidRefundField())
+                    .id());
             listedRefunds.add(item);
         }
         return last;
@@ -603,7 +606,8 @@ final class StripePayments {
      * refundable balances.
      */
     private StripeBody fetchPayment() throws PaymentReadException {
-        StripeBody payment = fetchChargeOrIntent(StripeRequest.isChargeId(paymentId) ? "" : "?" + EXPAND + LATEST_CHARGE_FIELD);
+        StripeBody payment =
+                fetchChargeOrIntent(StripeRequest.isChargeId(paymentId) ? "" : "?" + EXPAND + LATEST_CHARGE_FIELD);
         if (isChargeOfIntent(payment)) {
             throw new PaymentReadException(new NotSent(
                     StopReason.PAYMENT_NOT_FOUND,
