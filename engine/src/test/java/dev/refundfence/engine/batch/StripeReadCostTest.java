@@ -1,5 +1,4 @@
 package dev.refundfence.engine.batch;
-import dev.refundfence.engine.types.LineVerdict;
 
 import static dev.refundfence.engine.StoreFixture.LEDGER;
 import static dev.refundfence.engine.StoreFixture.SHOP;
@@ -10,6 +9,7 @@ import dev.refundfence.core.EarlierRefund;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.engine.intake.RegistrationResult;
+import dev.refundfence.engine.types.LineVerdict;
 import dev.refundfence.engine.worker.Providers;
 import dev.refundfence.fake.FakeStripe;
 import dev.refundfence.fake.Request;
