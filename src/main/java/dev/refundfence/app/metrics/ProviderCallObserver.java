@@ -24,23 +24,15 @@ import org.springframework.stereotype.Component;
 public final class ProviderCallObserver {
 
     /** The tag {@code kind} for each method of {@link ProviderGateway} that makes requests. */
-    private static final Map<String, String> KIND_TAG_BY_METHOD = Map.of(
-            "send",
-            "send",
-            "lookUp",
-            "lookup",
-            "find",
-            "lookup",
-            "readPayment",
-            "read_payment",
-            "readPaymentInOneRequest",
-            "read_payment",
-            "findPayment",
-            "find_payment",
-            "listPaymentsNextTo",
-            "list_payments",
-            "balance",
-            "balance");
+    private static final Map<String, String> KIND_TAG_BY_METHOD = Map.ofEntries(
+            Map.entry("send", "send"),
+            Map.entry("lookUp", "lookup"),
+            Map.entry("find", "lookup"),
+            Map.entry("readPayment", "read_payment"),
+            Map.entry("readPaymentInOneRequest", "read_payment"),
+            Map.entry("findPayment", "find_payment"),
+            Map.entry("listPaymentsNextTo", "list_payments"),
+            Map.entry("balance", "balance"));
 
     private final ObservationRegistry registry;
 

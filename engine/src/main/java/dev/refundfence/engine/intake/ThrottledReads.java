@@ -8,7 +8,6 @@ import dev.refundfence.engine.intake.RegistrationResult.RejectedException;
 import dev.refundfence.engine.refund.rules.SendRules;
 import dev.refundfence.engine.worker.PaymentReader;
 import dev.refundfence.engine.worker.Providers;
-import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.PaymentReadException;
 import dev.refundfence.provider.ProviderGateway;
@@ -130,17 +129,10 @@ public final class ThrottledReads {
     /** Like {@link #fetchOrReject}, to verify the earlier refunds that a caller declares. That usually takes one request at Stripe. */
     PaymentReader.Fetched fetchForImport(Payment payment, List<String> declaredRefundIds) {
         String provider = payment.providerRef().provider();
-        PaymentQuery query = payment.query(0, null, null);
-        return requireShown(withinReadQuota(provider, 1, () -> {
-            long beganNanos = System.nanoTime();
-            ProviderGateway.PaymentResult result = providers.get(provider).readPaymentInOneRequest(query);
-            if (result != null) {
-                return new PaymentReader.Fetched(query, result, beganNanos);
-            }
-            readQuota.countMadeRequests(
-                    provider, SHARE_OF_RATE_LIMIT * currentRateLimit(provider), REQUESTS_PER_PAYMENT_READ - 1);
-            return reader.fetch(query, declaredRefundIds);
-        }));
+        Runnable countFullRead = () -> readQuota.countMadeRequests(
+                provider, SHARE_OF_RATE_LIMIT * currentRateLimit(provider), REQUESTS_PER_PAYMENT_READ - 1);
+        return requireShown(withinReadQuota(
+                provider, 1, () -> reader.fetchForImport(payment.query(0, null, null), declaredRefundIds, countFullRead)));
     }
 
     private static PaymentReader.Fetched requireShown(PaymentReader.Fetched fetched) {

@@ -112,9 +112,8 @@ public record ConsistencyCheck(Transactions transactions) {
                         stored.get(sum).longValue()));
             }
         }
-        // These flags let the rules skip most of the payment's refunds before a send. Wrongly set, they hide refunds
-        // from
-        // the checks for double payments. Wrongly unset, they only slow a send, and are not reported.
+        // These flags let the rules skip most of the payment's refunds before a send. Wrongly set, they hide
+        // refunds from the checks for double payments. Wrongly unset, they only slow a send, and are not reported.
         if (stored.getOnlyOrdinaryRefunds() && !recomputed.getOnlyOrdinaryRefunds()) {
             found.add(new Inconsistency("only_ordinary_refunds", where, 0, 1));
         }

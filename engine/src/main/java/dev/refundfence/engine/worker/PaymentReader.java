@@ -12,6 +12,9 @@ import dev.refundfence.provider.ProviderOutcome.NotSent;
 import dev.refundfence.provider.StopReason;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -75,20 +78,29 @@ public record PaymentReader(Providers providers, EvidenceInbox inbox) {
      */
     public Fetched fetch(PaymentQuery query, List<String> furtherRefundIds) {
         long began = System.nanoTime();
-        return new Fetched(query, readFromProvider(query, furtherRefundIds), began);
+        Supplier<List<String>> refundIds = () -> Stream.concat(inbox.knownRefundIds(query).stream(), furtherRefundIds.stream())
+                .distinct()
+                .toList();
+        return new Fetched(query, readFromProvider(query, gateway -> gateway.readPayment(query, refundIds)), began);
     }
 
-    private PaymentResult readFromProvider(PaymentQuery query, List<String> furtherRefundIds) {
+    /** Like {@link #fetch}, but tries {@link ProviderGateway#readPaymentInOneRequest} first. Never use the result to allow a send. */
+    public Fetched fetchForImport(PaymentQuery query, List<String> declaredRefundIds, Runnable beforeFullRead) {
+        long began = System.nanoTime();
+        PaymentResult result = readFromProvider(query, gateway -> Objects.requireNonNullElseGet(gateway.readPaymentInOneRequest(query), () -> {
+            beforeFullRead.run();
+            return fetch(query, declaredRefundIds).result();
+        }));
+        return new Fetched(query, result, began);
+    }
+
+    private PaymentResult readFromProvider(PaymentQuery query, Function<ProviderGateway, PaymentResult> read) {
         ProviderGateway gateway = providers.get(query.provider());
         if (!gateway.account().equals(query.account())) {
             return noResponse(StopReason.WRONG_ACCOUNT);
         }
         try {
-            return gateway.readPayment(
-                    query,
-                    () -> Stream.concat(inbox.knownRefundIds(query).stream(), furtherRefundIds.stream())
-                            .distinct()
-                            .toList());
+            return read.apply(gateway);
         } catch (IllegalArgumentException e) {
             LOG.error("cannot read a payment from {}: {}", query.provider(), e.getMessage());
             return noResponse(StopReason.REQUEST_INVALID);

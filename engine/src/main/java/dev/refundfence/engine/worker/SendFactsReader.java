@@ -140,24 +140,27 @@ final class SendFactsReader {
      */
     private static long confirmedRefundedMinor(Tx tx, Refund job, PaymentsRecord payment) {
 
-        if (!payment.getOnlyOrdinaryRefunds()) {
+        if (!payment.getCanSumRefunds()) {
             return tx.select(CONFIRMED_SUM)
                     .from(OUTFLOWS.forceIndex("ix_outflows_payment"))
                     .where(Outflows.ofPayment(payment.getCaller(), payment.getPaymentId()), isConfirmedRefund(payment))
                     .fetchSingle(sum -> sum.value1().longValue());
         }
-        if (payment.getReservedMinor().equals(job.amountMinor())) {
+        if (payment.getOnlyOrdinaryRefunds() && payment.getReservedMinor().equals(job.amountMinor())) {
             return payment.getRefundedMinor();
         }
-        // The stored balance already includes the succeeded refunds, so only open refunds, such as pending ones, are
-        // added.
+        // The stored balance includes our succeeded refunds. Add our pending ones, and those made elsewhere.
+        var madeElsewhere = DSL.select(CONFIRMED_SUM)
+                .from(OUTFLOWS.forceIndex("ix_outflows_payment"))
+                .where(Outflows.ofPayment(payment.getCaller(), payment.getPaymentId()), OUTFLOWS.JOB_ID.isNull())
+                .and(isConfirmedRefund(payment));
         var ofOpenRefunds = DSL.select(CONFIRMED_SUM)
                 .from(REFUND_JOBS.forceIndex("ix_refund_jobs_payment"))
                 .straightJoin(OUTFLOWS.forceIndex("ix_outflows_payment"))
                 .on(Outflows.ofPayment(payment.getCaller(), payment.getPaymentId()), OUTFLOWS.JOB_ID.eq(REFUND_JOBS.ID))
                 .where(PaymentTables.refundsOf(payment), REFUND_JOBS.SUMMED.eq(false), REFUND_JOBS.CLOSED_AT.isNull())
                 .and(isConfirmedRefund(payment));
-        return tx.select(PAYMENTS.REFUNDED_MINOR.plus(DSL.field(ofOpenRefunds)))
+        return tx.select(PAYMENTS.REFUNDED_MINOR.plus(DSL.field(ofOpenRefunds)).plus(DSL.field(madeElsewhere)))
                 .from(PAYMENTS)
                 .where(PaymentTables.isPayment(payment.getCaller(), payment.getPaymentId()))
                 .fetchSingle()

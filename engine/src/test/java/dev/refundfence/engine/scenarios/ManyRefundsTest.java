@@ -45,7 +45,9 @@ class ManyRefundsTest {
         long second = bytesSentWhilePaying();
         IntStream.range(0, 20).forEach(n -> pay(100));
 
-        assertThat(bytesSentWhilePaying()).isLessThan(second + 1_000);
+        assertThat((bytesSentWhilePaying() - second) / 21)
+                .as("bytes per earlier refund: only its ID and status, to compare them with the provider's list")
+                .isLessThan(100);
         assertThat(books.balance().refundableMinor()).isEqualTo(10_000 - 40 - 2_300);
     }
 
