@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Fetches the payments of a batch's lines a page at a time, if they are neighbors in the provider's list.
@@ -24,6 +25,8 @@ import java.util.stream.Stream;
  * <p>For example, an export has 500 consecutive Stripe charges. The page next to the first charge shows the following 100 lines, so the
  * pages next to lines 101, 201, 301 and 401 are then requested together. If the charges are scattered, the first page shows none of
  * them. That has cost two requests, one for each side, and they are fetched one by one.
+ *
+ * <p>If the previous chunk had neighbors, all pages are requested at once, on the guess that this chunk continues the same export.
  *
  * <p>Each instance serves one chunk of lines, on one thread.
  */
@@ -43,20 +46,25 @@ final class NeighborPages {
     /** The wanted payments that one request has listed, and how many of them are within {@link #LINES_AHEAD}. */
     private record Page(Neighbors side, Map<ProviderRef, FoundPayment> payments, int hits) {}
 
+    /** Where the following lines are in the provider's list, and how many of them one page shows. */
+    record Layout(Neighbors side, int linesPerPage) {}
+
     private final ThrottledReads reads;
     private final double share;
     private final Executor requests;
     private final List<ProviderRef> wanted;
     // One for each side, because somebody may have sorted the export.
     private final List<CompletableFuture<Page>> firstPages;
+    private final List<CompletableFuture<Page>> guessedPages;
 
     /**
      * Starts to look for neighbors in the background. Only the payments in the same account as the first one are considered.
      *
      * @param share the share of the provider's rate limit
      * @param payments in the order of their lines
+     * @param guess the previous chunk's {@link #layout}. A wrong guess only wastes a few requests
      */
-    NeighborPages(ThrottledReads reads, double share, Executor requests, Collection<ProviderRef> payments) {
+    NeighborPages(ThrottledReads reads, double share, Executor requests, Collection<ProviderRef> payments, @Nullable Layout guess) {
         this.reads = reads;
         this.share = share;
         this.requests = requests;
@@ -69,6 +77,12 @@ final class NeighborPages {
                         .map(side -> startPage(0, side, Set.of()))
                         .toList()
                 : List.of();
+        this.guessedPages = guess == null || firstPages.isEmpty()
+                ? List.of()
+                : cursors(Set.of(), guess.linesPerPage()).stream()
+                        .skip(1)
+                        .map(cursor -> startPage(cursor, guess.side(), Set.of()))
+                        .toList();
     }
 
     private static boolean isInSameAccount(ProviderRef one, ProviderRef other) {
@@ -90,6 +104,12 @@ final class NeighborPages {
         return firstPageWithNeighbors().isPresent();
     }
 
+    /** Null unless it {@linkplain #hasFoundNeighbors has found neighbors}. */
+    @Nullable
+    Layout layout() {
+        return firstPageWithNeighbors().map(page -> new Layout(page.side(), page.hits())).orElse(null);
+    }
+
     /**
      * Lists the payments that are not {@code fetched} yet, as long as that saves requests. Call this only if it
      * {@linkplain #hasFoundNeighbors has found neighbors}. Starts no request after {@code startWithin}.
@@ -98,6 +118,7 @@ final class NeighborPages {
         long startNanos = System.nanoTime();
         Page first = firstPageWithNeighbors().orElseThrow();
         Map<ProviderRef, FoundPayment> listed = new HashMap<>(first.payments());
+        guessedPages.forEach(page -> listed.putAll(page.join().payments()));
         List<Page> pages;
         do {
             Set<ProviderRef> known = new HashSet<>(fetched);

@@ -78,6 +78,7 @@ public final class PaymentPreviews {
     private final ThrottledReads reads;
     private final PaymentRefreshes refreshes;
     private final Executor requests;
+    private volatile NeighborPages.@Nullable Layout latestLayout;
 
     /** {@code requests} runs the calls to providers, so its number of threads limits how many calls are in flight. */
     public PaymentPreviews(
@@ -98,8 +99,9 @@ public final class PaymentPreviews {
      * {@code startWithin}, so some or all payments may be missing from the result. Neighbors are listed instead ({@link NeighborPages}).
      */
     public Map<ProviderRef, FetchResult> fetchAll(Collection<ProviderRef> payments, Duration startWithin) {
-        var pages = new NeighborPages(reads, SHARE_OF_RATE_LIMIT, requests, payments);
+        var pages = new NeighborPages(reads, SHARE_OF_RATE_LIMIT, requests, payments, latestLayout);
         Map<ProviderRef, FetchResult> results = fetchOnce(payments, startWithin, pages::hasFoundNeighbors);
+        latestLayout = pages.layout();
         if (pages.hasFoundNeighbors()) {
             pages.fetchRest(results.keySet(), startWithin)
                     .forEach((ref, found) ->

@@ -76,6 +76,23 @@ class StripeReadCostTest {
     }
 
     @Test
+    void export_that_changes_its_order_is_still_listed() {
+        List<String> all = capture("ch_", 1_000);
+        stripe.refundInDashboard("pi_799", 500);
+        List<String> ids = new ArrayList<>(all.subList(0, 500));
+        ids.addAll(all.subList(500, 1_000).reversed());
+
+        List<LineResult> lines = preview(ids, null);
+
+        assertThat(lines.get(700).amount()).isEqualTo(euros(9_500));
+        assertThat(requests)
+                .filteredOn(request -> request.query().contains("ending_before"))
+                .as("five pages for each chunk, because the second guesses that the order continues")
+                .hasSize(10);
+        assertThat(requests).hasSizeLessThan(16);
+    }
+
+    @Test
     void export_with_every_fifth_payment_is_still_listed() {
         List<String> all = capture("ch_", 501);
 
@@ -183,13 +200,24 @@ class StripeReadCostTest {
         assertThat(refundableMinor()).isEqualTo(refundableMinor);
     }
 
+    @Test
+    void import_of_a_malformed_id_is_rejected() {
+        assertThat(importWith("pi_0/refunds", 3_000)).isInstanceOf(RegistrationResult.Rejected.class);
+
+        assertThat(requests).isEmpty();
+    }
+
     private RegistrationResult importWith(long earlierMinor) {
+        return importWith("pi_0", earlierMinor);
+    }
+
+    private RegistrationResult importWith(String providerPaymentId, long earlierMinor) {
         return fixture.engine()
                 .registrations
                 .register(new ValidPaymentRequest(
                         SHOP,
                         "order-1",
-                        new ValidPaymentRequest.ProviderRef(LEDGER, null, "pi_0"),
+                        new ValidPaymentRequest.ProviderRef(LEDGER, null, providerPaymentId),
                         euros(10_000),
                         List.of(new EarlierRefund(earlierMinor, null, null, null))));
     }

@@ -1,5 +1,6 @@
 package dev.refundfence.engine.scenarios;
 
+import static dev.refundfence.engine.dispatch.RateLimiter.UNLIMITED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.engine.MysqlProxy;
@@ -7,6 +8,7 @@ import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.scenarios.DashboardProvider.Form;
 import dev.refundfence.engine.types.Requester;
 import dev.refundfence.provider.ReviewReason;
+import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.IntakeResult;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.ValidRefundRequest;
@@ -49,6 +51,16 @@ class ManyRefundsTest {
                 .as("bytes per earlier refund: only its ID and status, to compare them with the provider's list")
                 .isLessThan(100);
         assertThat(books.balance().refundableMinor()).isEqualTo(10_000 - 40 - 2_300);
+    }
+
+    @Test
+    void expected_total_includes_the_dashboard_refund() {
+        pay(100);
+        pay(200);
+
+        Fence fence = books.engine.claims.claim(store.rows.key(books.accept(300)), UUID.randomUUID(), UNLIMITED).fence();
+
+        assertThat(books.engine.fencedCalls.prepareRead(fence).query().knownRefundedMinor()).isEqualTo(340);
     }
 
     @Test
