@@ -64,7 +64,12 @@ final class NeighborPages {
      * @param payments in the order of their lines
      * @param guess the previous chunk's {@link #layout}. A wrong guess only wastes a few requests
      */
-    NeighborPages(ThrottledReads reads, double share, Executor requests, Collection<ProviderRef> payments, @Nullable Layout guess) {
+    NeighborPages(
+            ThrottledReads reads,
+            double share,
+            Executor requests,
+            Collection<ProviderRef> payments,
+            @Nullable Layout guess) {
         this.reads = reads;
         this.share = share;
         this.requests = requests;
@@ -107,7 +112,9 @@ final class NeighborPages {
     /** Null unless it {@linkplain #hasFoundNeighbors has found neighbors}. */
     @Nullable
     Layout layout() {
-        return firstPageWithNeighbors().map(page -> new Layout(page.side(), page.hits())).orElse(null);
+        return firstPageWithNeighbors()
+                .map(page -> new Layout(page.side(), page.hits()))
+                .orElse(null);
     }
 
     /**

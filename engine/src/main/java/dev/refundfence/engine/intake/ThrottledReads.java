@@ -132,7 +132,9 @@ public final class ThrottledReads {
         Runnable countFullRead = () -> readQuota.countMadeRequests(
                 provider, SHARE_OF_RATE_LIMIT * currentRateLimit(provider), REQUESTS_PER_PAYMENT_READ - 1);
         return requireShown(withinReadQuota(
-                provider, 1, () -> reader.fetchForImport(payment.query(0, null, null), declaredRefundIds, countFullRead)));
+                provider,
+                1,
+                () -> reader.fetchForImport(payment.query(0, null, null), declaredRefundIds, countFullRead)));
     }
 
     private static PaymentReader.Fetched requireShown(PaymentReader.Fetched fetched) {

@@ -78,19 +78,22 @@ public record PaymentReader(Providers providers, EvidenceInbox inbox) {
      */
     public Fetched fetch(PaymentQuery query, List<String> furtherRefundIds) {
         long began = System.nanoTime();
-        Supplier<List<String>> refundIds = () -> Stream.concat(inbox.knownRefundIds(query).stream(), furtherRefundIds.stream())
-                .distinct()
-                .toList();
+        Supplier<List<String>> refundIds =
+                () -> Stream.concat(inbox.knownRefundIds(query).stream(), furtherRefundIds.stream())
+                        .distinct()
+                        .toList();
         return new Fetched(query, readFromProvider(query, gateway -> gateway.readPayment(query, refundIds)), began);
     }
 
     /** Like {@link #fetch}, but tries {@link ProviderGateway#readPaymentInOneRequest} first. Never use the result to allow a send. */
     public Fetched fetchForImport(PaymentQuery query, List<String> declaredRefundIds, Runnable beforeFullRead) {
         long began = System.nanoTime();
-        PaymentResult result = readFromProvider(query, gateway -> Objects.requireNonNullElseGet(gateway.readPaymentInOneRequest(query), () -> {
-            beforeFullRead.run();
-            return fetch(query, declaredRefundIds).result();
-        }));
+        PaymentResult result = readFromProvider(
+                query,
+                gateway -> Objects.requireNonNullElseGet(gateway.readPaymentInOneRequest(query), () -> {
+                    beforeFullRead.run();
+                    return fetch(query, declaredRefundIds).result();
+                }));
         return new Fetched(query, result, began);
     }
 

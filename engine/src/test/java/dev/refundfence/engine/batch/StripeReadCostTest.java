@@ -86,7 +86,7 @@ class StripeReadCostTest {
 
         assertThat(lines.get(700).amount()).isEqualTo(euros(9_500));
         assertThat(requests)
-                .filteredOn(request -> request.query().contains("ending_before"))
+                .filteredOn(request -> request.query().containsKey("ending_before"))
                 .as("five pages for each chunk, because the second guesses that the order continues")
                 .hasSize(10);
         assertThat(requests).hasSizeLessThan(16);

@@ -58,9 +58,13 @@ class ManyRefundsTest {
         pay(100);
         pay(200);
 
-        Fence fence = books.engine.claims.claim(store.rows.key(books.accept(300)), UUID.randomUUID(), UNLIMITED).fence();
+        Fence fence = books.engine
+                .claims
+                .claim(store.rows.key(books.accept(300)), UUID.randomUUID(), UNLIMITED)
+                .fence();
 
-        assertThat(books.engine.fencedCalls.prepareRead(fence).query().knownRefundedMinor()).isEqualTo(340);
+        assertThat(books.engine.fencedCalls.prepareRead(fence).query().knownRefundedMinor())
+                .isEqualTo(340);
     }
 
     @Test
