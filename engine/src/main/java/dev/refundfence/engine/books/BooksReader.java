@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import org.jooq.Condition;
+import org.jooq.Record;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
@@ -69,38 +71,46 @@ public final class BooksReader {
         List<PaymentBooks.Refund> refunds = read.fetch(RefundColumns::toRefund).stream()
                 .sorted(Comparator.comparingLong(PaymentBooks.Refund::id))
                 .toList();
-        return booksOf(tx, payment, refunds);
+        return booksOf(tx, payment, refunds, readOutflows(tx, payment, refunds));
     }
 
-    /** Like the method above, for a refund that is already loaded. Skips loading refunds if no other refund is needed. */
+    /** Like the method above, for a refund that is already loaded. Before a send, one statement usually shows that no row is needed. */
     static PaymentBooks booksWithMostRefundsAsSum(Tx tx, PaymentsRecord payment, PaymentBooks.Refund loaded) {
-        return hasOtherUnsummedRefund(tx, payment, loaded.id())
-                ? booksWithMostRefundsAsSum(tx, payment, loaded.id())
-                : booksOf(tx, payment, List.of(loaded));
+        List<PaymentBooks.Refund> refunds = List.of(loaded);
+        // Such a refund was sent and is still open, or it was ever rejected or reported as unpaid.
+        Condition hasOtherUnsummedRefund = DSL.exists(DSL.selectOne()
+                .from(REFUND_JOBS.forceIndex("ix_refund_jobs_payment"))
+                .where(PaymentTables.refundsOf(payment), REFUND_JOBS.SUMMED.eq(false), REFUND_JOBS.ID.ne(loaded.id())));
+        Condition hasOutflows = DSL.exists(DSL.selectOne()
+                .from(OUTFLOWS.forceIndex("ix_outflows_payment"))
+                .where(isExternalOrOf(refunds, payment)));
+        Record found = tx.select(hasOtherUnsummedRefund.as("others"), hasOutflows.as("outflows"))
+                .fetchSingle();
+        if (found.get("others", Boolean.class)) {
+            return booksWithMostRefundsAsSum(tx, payment, loaded.id());
+        }
+        return booksOf(
+                tx,
+                payment,
+                refunds,
+                found.get("outflows", Boolean.class) ? readOutflows(tx, payment, refunds) : List.of());
     }
 
-    /**
-     * Whether another refund of the payment must be loaded individually: it was sent and is still open, or it was ever rejected or reported
-     * as unpaid.
-     */
-    private static boolean hasOtherUnsummedRefund(Tx tx, PaymentsRecord payment, long refundId) {
-        return tx.fetchExists(
-                REFUND_JOBS.forceIndex("ix_refund_jobs_payment"),
-                PaymentTables.refundsOf(payment),
-                REFUND_JOBS.SUMMED.eq(false),
-                REFUND_JOBS.ID.ne(refundId));
+    private static Condition isExternalOrOf(List<PaymentBooks.Refund> refunds, PaymentsRecord payment) {
+        List<Long> ids = refunds.stream().map(PaymentBooks.Refund::id).toList();
+        return Outflows.ofPayment(payment.getCaller(), payment.getPaymentId())
+                .and(OUTFLOWS.JOB_ID.isNull().or(OUTFLOWS.JOB_ID.in(ids)));
     }
 
-    private static PaymentBooks booksOf(Tx tx, PaymentsRecord payment, List<PaymentBooks.Refund> refunds) {
-        List<Outflow> outflows = tx.selectFrom(OUTFLOWS.forceIndex("ix_outflows_payment"))
-                .where(Outflows.ofPayment(payment.getCaller(), payment.getPaymentId()))
-                .and(OUTFLOWS.JOB_ID
-                        .isNull()
-                        .or(OUTFLOWS.JOB_ID.in(
-                                refunds.stream().map(PaymentBooks.Refund::id).toList())))
+    private static List<Outflow> readOutflows(Tx tx, PaymentsRecord payment, List<PaymentBooks.Refund> refunds) {
+        return tx.selectFrom(OUTFLOWS.forceIndex("ix_outflows_payment"))
+                .where(isExternalOrOf(refunds, payment))
                 .orderBy(OUTFLOWS.ID)
                 .fetch(Outflows::toOutflow);
+    }
 
+    private static PaymentBooks booksOf(
+            Tx tx, PaymentsRecord payment, List<PaymentBooks.Refund> refunds, List<Outflow> outflows) {
         return new PaymentBooks(
                         captured(payment),
                         providerLimit(payment),

@@ -103,6 +103,12 @@ public final class ObservationLog {
                         .where(OBSERVATION_MATCHES.JOB_ID.eq(jobId)));
     }
 
+    /** Whether {@link #idsAbout} selects anything. */
+    static Condition existsAbout(long jobId) {
+        return DSL.exists(DSL.selectOne().from(PROVIDER_OBSERVATIONS).where(PROVIDER_OBSERVATIONS.JOB_ID.eq(jobId)))
+                .orExists(DSL.selectOne().from(OBSERVATION_MATCHES).where(OBSERVATION_MATCHES.JOB_ID.eq(jobId)));
+    }
+
     /** Like {@link #idsAbout}, for several refunds. The columns are {@code id} and {@code job_id}. */
     public static Select<Record2<Long, Long>> idsAboutAny(List<Long> jobIds) {
         return DSL.select(PROVIDER_OBSERVATIONS.ID, PROVIDER_OBSERVATIONS.JOB_ID)

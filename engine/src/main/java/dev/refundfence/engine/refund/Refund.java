@@ -42,8 +42,17 @@ public final class Refund implements OwnRefund {
 
     /** Copies the row as it is now, into a record that has no connection. */
     Refund(RefundJobsRecord source) {
-        row = new RefundJobsRecord();
-        row.fromArray(source.intoArray());
+        row = new Copy(source);
+    }
+
+    // jOOQ's public ways to copy a record search for each column, which takes a twentieth of a refund's CPU time.
+    @SuppressWarnings("serial") // Never serialized.
+    private static final class Copy extends RefundJobsRecord {
+        Copy(RefundJobsRecord source) {
+            for (int column = 0; column < source.size(); column++) {
+                set(column, source.get(column));
+            }
+        }
     }
 
     @Override

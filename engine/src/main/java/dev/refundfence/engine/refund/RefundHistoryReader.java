@@ -14,7 +14,6 @@ import dev.refundfence.engine.refund.rules.Observation;
 import dev.refundfence.engine.refund.rules.RefundFacts;
 import dev.refundfence.engine.refund.rules.SendRules;
 import dev.refundfence.engine.refund.rules.Wait;
-import dev.refundfence.engine.schema.tables.records.RefundAttemptsRecord;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.types.TransitionCause;
 import dev.refundfence.engine.types.WaitsFor;
@@ -33,7 +32,7 @@ import org.jooq.Record;
 import org.jooq.Table;
 import org.jspecify.annotations.Nullable;
 
-/** The queries behind a {@link RefundHistory}, one for each of its parts. None takes a lock. */
+/** The queries behind a {@link RefundHistory}. None takes a lock. */
 final class RefundHistoryReader {
     private static final List<Field<?>> OBSERVATION_COLUMNS = List.of(
             PROVIDER_OBSERVATIONS.ID,
@@ -49,12 +48,51 @@ final class RefundHistoryReader {
 
     private static final Field<Boolean> IS_RECOVERY_MODE_ON = RecoveryMode.IS_ON.as("is_recovery_mode_on");
 
+    private static final List<Field<?>> CONTROL_COLUMNS = List.of(
+            DatabaseClock.NOW,
+            PROVIDER_CONTROLS.SENDS_PAUSED,
+            PROVIDER_CONTROLS.PAUSE_REASON,
+            PROVIDER_CONTROLS.CHANGED_AT,
+            PROVIDER_CONTROLS.BREAKER_PROBE_AT,
+            IS_RECOVERY_MODE_ON,
+            RECOVERY_STATE.CHANGED_AT,
+            RECOVERY_STATE.LAST_DATA_LOSS_AT);
+
+    private static final List<Field<?>> CLAIM_COLUMNS = List.of(
+            REFUND_ATTEMPTS.ATTEMPT,
+            REFUND_ATTEMPTS.CLAIM_ID,
+            REFUND_ATTEMPTS.KIND,
+            REFUND_ATTEMPTS.CLAIMED_AT,
+            REFUND_ATTEMPTS.CALLED_AT,
+            REFUND_ATTEMPTS.OUTCOME,
+            REFUND_ATTEMPTS.STOP_REASON,
+            REFUND_ATTEMPTS.DETAIL,
+            REFUND_ATTEMPTS.RETRY_AFTER_MS,
+            REFUND_ATTEMPTS.ENDED_AS);
+
     private RefundHistoryReader() {}
 
     static RefundHistory read(Tx tx, RefundJobsRecord job) {
-        Record controls = controls(tx, job);
+        // One row for each claim. Most refunds have no observation until their last step.
+        Field<Boolean> hasObservations = ObservationLog.existsAbout(job.getId()).as("has_observations");
+        List<Record> rows = tx.select(CONTROL_COLUMNS)
+                .select(CLAIM_COLUMNS)
+                .select(hasObservations)
+                .from(controlsOf(job))
+                .leftJoin(REFUND_ATTEMPTS)
+                .on(REFUND_ATTEMPTS.JOB_ID.eq(job.getId()))
+                .fetch()
+                .sortAsc(REFUND_ATTEMPTS.ATTEMPT);
+        Record controls = rows.getFirst();
         return new RefundHistory(
-                job, controls.get(DatabaseClock.NOW), pauses(job, controls), claims(tx, job), evidence(tx, job));
+                job,
+                controls.get(DatabaseClock.NOW),
+                pauses(job, controls),
+                rows.stream()
+                        .filter(row -> row.get(REFUND_ATTEMPTS.ATTEMPT) != null)
+                        .map(RefundHistoryReader::toClaim)
+                        .toList(),
+                controls.get(hasObservations) ? evidence(tx, job) : toEvidence(job, List.of()));
     }
 
     static List<RefundHistory> readAll(Tx tx, List<RefundJobsRecord> jobs) {
@@ -96,19 +134,12 @@ final class RefundHistoryReader {
     }
 
     private static Record controls(Tx tx, RefundJobsRecord job) {
-        return tx.select(
-                        DatabaseClock.NOW,
-                        PROVIDER_CONTROLS.SENDS_PAUSED,
-                        PROVIDER_CONTROLS.PAUSE_REASON,
-                        PROVIDER_CONTROLS.CHANGED_AT,
-                        PROVIDER_CONTROLS.BREAKER_PROBE_AT,
-                        IS_RECOVERY_MODE_ON,
-                        RECOVERY_STATE.CHANGED_AT,
-                        RECOVERY_STATE.LAST_DATA_LOSS_AT)
-                .from(RECOVERY_STATE)
-                .leftJoin(PROVIDER_CONTROLS)
-                .on(PROVIDER_CONTROLS.PROVIDER.eq(job.getProvider()))
-                .fetchSingle();
+        return tx.select(CONTROL_COLUMNS).from(controlsOf(job)).fetchSingle();
+    }
+
+    /** Has exactly one row. */
+    private static Table<?> controlsOf(RefundJobsRecord job) {
+        return RECOVERY_STATE.leftJoin(PROVIDER_CONTROLS).on(PROVIDER_CONTROLS.PROVIDER.eq(job.getProvider()));
     }
 
     private static RefundHistory.Pauses pauses(RefundJobsRecord job, Record controls) {
@@ -159,33 +190,30 @@ final class RefundHistoryReader {
                 .fetch(RefundHistoryReader::toClaim);
     }
 
-    private static RefundHistory.Claim toClaim(RefundAttemptsRecord row) {
+    private static RefundHistory.Claim toClaim(Record row) {
         var call = new RefundFacts.Call(
-                new Attempt(row.getAttempt()),
-                row.getKind(),
-                row.getClaimedAt(),
-                row.getCalledAt(),
-                row.getOutcome(),
-                row.getStopReason());
+                new Attempt(row.get(REFUND_ATTEMPTS.ATTEMPT)),
+                row.get(REFUND_ATTEMPTS.KIND),
+                row.get(REFUND_ATTEMPTS.CLAIMED_AT),
+                row.get(REFUND_ATTEMPTS.CALLED_AT),
+                row.get(REFUND_ATTEMPTS.OUTCOME),
+                row.get(REFUND_ATTEMPTS.STOP_REASON));
         return new RefundHistory.Claim(
-                row.getClaimId(),
+                row.get(REFUND_ATTEMPTS.CLAIM_ID),
                 call,
-                row.getDetail(),
-                Duration.ofMillis(Objects.requireNonNullElse(row.getRetryAfterMs(), 0L)),
-                row.getEndedAs() == TransitionCause.REVIEW);
+                row.get(REFUND_ATTEMPTS.DETAIL),
+                Duration.ofMillis(Objects.requireNonNullElse(row.get(REFUND_ATTEMPTS.RETRY_AFTER_MS), 0L)),
+                row.get(REFUND_ATTEMPTS.ENDED_AS) == TransitionCause.REVIEW);
     }
 
     static RefundHistory.Evidence evidence(Tx tx, RefundJobsRecord job) {
-        List<Long> ids = tx.fetchValues(ObservationLog.idsAbout(job.getId()));
-        if (ids.isEmpty()) {
-            return new RefundHistory.Evidence(List.of(), List.of(), Map.of());
-        }
+        Table<?> about = ObservationLog.idsAbout(job.getId()).asTable("about");
         var rows = tx.select(OBSERVATION_COLUMNS)
                 .select(UNREAD_EVIDENCE.SINCE)
-                .from(PROVIDER_OBSERVATIONS)
+                .from(about.straightJoin(PROVIDER_OBSERVATIONS)
+                        .on(PROVIDER_OBSERVATIONS.ID.eq(about.field(PROVIDER_OBSERVATIONS.ID))))
                 .leftJoin(UNREAD_EVIDENCE)
                 .on(UNREAD_EVIDENCE.JOB_ID.eq(job.getId()), UNREAD_EVIDENCE.OBSERVATION_ID.eq(PROVIDER_OBSERVATIONS.ID))
-                .where(PROVIDER_OBSERVATIONS.ID.in(ids))
                 .orderBy(PROVIDER_OBSERVATIONS.ID)
                 .fetch();
         return toEvidence(job, rows);
