@@ -81,10 +81,13 @@ class StripeReadCostTest {
         stripe.refundInDashboard("pi_799", 500);
         List<String> ids = new ArrayList<>(all.subList(0, 500));
         ids.addAll(all.subList(500, 1_000).reversed());
+        long batch = fixture.upload(BatchFixture.ANN, linesOf(ids, null));
+        BatchRunner runner = fixture.runner();
 
-        List<LineResult> lines = preview(ids, null);
+        runner.checkUploadedBatches();
+        runner.checkUploadedBatches();
 
-        assertThat(lines.get(700).amount()).isEqualTo(euros(9_500));
+        assertThat(fixture.lines(batch).get(700).amount()).isEqualTo(euros(9_500));
         assertThat(requests)
                 .filteredOn(request -> request.query().containsKey("ending_before"))
                 .as("five pages for each chunk, because the second guesses that the order continues")
@@ -234,7 +237,11 @@ class StripeReadCostTest {
 
     /** Checks a file that refunds all that is left of each payment. */
     private List<LineResult> preview(List<String> ids, String seller) {
-        List<BatchLine.Request> lines = ids.stream()
+        return fixture.lines(fixture.checked(BatchFixture.ANN, linesOf(ids, seller)));
+    }
+
+    private static List<BatchLine.Request> linesOf(List<String> ids, String seller) {
+        return ids.stream()
                 .map(id -> new BatchLine.Request(
                         new OperationKey("k-" + id),
                         id,
@@ -245,7 +252,6 @@ class StripeReadCostTest {
                         null,
                         Map.of()))
                 .toList();
-        return fixture.lines(fixture.checked(BatchFixture.ANN, lines));
     }
 
     private static List<Object> shown(LineResult line) {
