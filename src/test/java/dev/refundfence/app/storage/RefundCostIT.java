@@ -103,7 +103,7 @@ class RefundCostIT {
 
     /** Stripe's read lists the newest 200 refunds, and each is compared with our records. That part is the same for any larger payment. */
     @ParameterizedTest
-    @CsvSource({"ledger, 54", "stripe, 60"})
+    @CsvSource({"ledger, 48", "stripe, 54"})
     void database_work_per_refund_does_not_grow_with_the_number_of_finished_refunds(
             String provider, int maxStatements) {
         Cost afterTwo = costAfter(2, provider);
@@ -122,7 +122,7 @@ class RefundCostIT {
         Cost besideTwo = costBeside(2);
         Cost besideHundreds = costBeside(500);
 
-        assertThat(besideTwo.statements()).isLessThanOrEqualTo(60);
+        assertThat(besideTwo.statements()).isLessThanOrEqualTo(55);
         assertThat(besideHundreds.statements()).isBetween(1, besideTwo.statements());
     }
 
