@@ -55,7 +55,8 @@ record Unclaimed(int count, int permits, int singleSends, int windowRoom) {
         Field<Integer> claimedSingles = singleSends.as("claimed_singles");
         Field<Integer> refunds = DSL.count().as("refunds");
         Field<Integer> admittedSingles = singleSends.as("admitted_singles");
-        Field<BigDecimal> permits = DSL.coalesce(DSL.sum(REFUND_JOBS.PERMITS), DSL.inline(BigDecimal.ZERO)).as("permits");
+        Field<BigDecimal> permits = DSL.coalesce(DSL.sum(REFUND_JOBS.PERMITS), DSL.inline(BigDecimal.ZERO))
+                .as("permits");
         Table<?> starting = DSL.select(claims, claimedSingles)
                 .from(REFUND_JOBS.forceIndex("ix_refund_jobs_provider_state"))
                 .straightJoin(REFUND_ATTEMPTS.forceIndex("PRIMARY"))
