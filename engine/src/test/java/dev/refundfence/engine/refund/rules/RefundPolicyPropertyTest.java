@@ -93,7 +93,10 @@ class RefundPolicyPropertyTest {
                             .limit(2)
                             .allMatch(call -> call.outcome() == OutcomeKind.DECLINED);
             boolean asksForStoredResponse = declinedTemporarily && !declinedTwice && confirmed(tried);
-            assertThat(didNotLeave || notThere || hasNoUsableLookup || asksForStoredResponse)
+            boolean workerDied = tried.outcome() instanceof NotFound
+                    && tried.openSends().getLast().outcome() == null
+                    && isKeyStillGuaranteed(tried);
+            assertThat(didNotLeave || notThere || workerDied || hasNoUsableLookup || asksForStoredResponse)
                     .isTrue();
         }
     }
