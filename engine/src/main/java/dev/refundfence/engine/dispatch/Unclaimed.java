@@ -69,7 +69,7 @@ record Unclaimed(int count, int permits, int singleSends, int windowRoom) {
                 .from(REFUND_JOBS.forceIndex("ix_refund_jobs_queue"))
                 .where(isOfAccount, REFUND_JOBS.LANE.eq(Lane.ADMITTED), REFUND_JOBS.DUE_AT.gt(now))
                 .asTable("admitted");
-        return tx.select(refunds, permits, admittedSingles, claims, claimedSingles)
+        return tx.select()
                 .from(admitted, starting)
                 .fetchSingle(row -> {
                     int inWindow = row.get(refunds) + row.get(claims);
