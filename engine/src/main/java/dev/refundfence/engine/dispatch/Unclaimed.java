@@ -69,16 +69,14 @@ record Unclaimed(int count, int permits, int singleSends, int windowRoom) {
                 .from(REFUND_JOBS.forceIndex("ix_refund_jobs_queue"))
                 .where(isOfAccount, REFUND_JOBS.LANE.eq(Lane.ADMITTED), REFUND_JOBS.DUE_AT.gt(now))
                 .asTable("admitted");
-        return tx.select()
-                .from(admitted, starting)
-                .fetchSingle(row -> {
-                    int inWindow = row.get(refunds) + row.get(claims);
-                    return new Unclaimed(
-                            row.get(refunds),
-                            row.get(permits).intValue(),
-                            row.get(admittedSingles) + row.get(claimedSingles),
-                            provider.startWindow.sizeFor(inWindow) - inWindow);
-                });
+        return tx.select().from(admitted, starting).fetchSingle(row -> {
+            int inWindow = row.get(refunds) + row.get(claims);
+            return new Unclaimed(
+                    row.get(refunds),
+                    row.get(permits).intValue(),
+                    row.get(admittedSingles) + row.get(claimedSingles),
+                    provider.startWindow.sizeFor(inWindow) - inWindow);
+        });
     }
 
     /** How many more refunds may skip the queue before the next round. */
