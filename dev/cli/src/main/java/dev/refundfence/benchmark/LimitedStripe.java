@@ -27,7 +27,7 @@ final class LimitedStripe implements AutoCloseable {
 
     private static final Duration READ_LATENCY = Duration.ofMillis(300);
     // Stripe documents no latencies. We assume that a page of 100 charges is much slower than one charge.
-    private static final Duration PAGE_LATENCY = Duration.ofMillis(1_000);
+    private static final Duration PAGE_LATENCY = Duration.ofSeconds(1);
     private static final Duration REFUND_LATENCY = Duration.ofMillis(1_200);
     // Stripe promises no order. So the webhooks of every other refund come this long before its response, and the
     // others'
