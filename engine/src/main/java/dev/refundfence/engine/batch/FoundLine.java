@@ -38,6 +38,8 @@ public record FoundLine(
         NOT_APPROVED,
         /** Another line takes precedence: one in a newer or corrected file, or an earlier line in this file with the same key. */
         REPLACED,
+        /** An operator has marked the unpaid line as handled, or has confirmed that it is not owed. */
+        HANDLED,
         /** A corrected file has replaced the line's batch, and does not have the line. */
         DROPPED,
         /** The batch was cancelled before the line's turn. */

@@ -133,7 +133,8 @@ public record LineSearch(Transactions transactions) {
         Position at = found.position();
         return transactions.read(tx -> CheckedLine.readPage(tx, at.batchId(), null, at.line() - 1, 1).stream()
                 .filter(line -> line.checked().getProvider() == null
-                        && (found.status() == Status.REJECTED || found.status() == Status.WITHDRAWN))
+                        && Set.of(Status.REJECTED, Status.HANDLED, Status.WITHDRAWN)
+                                .contains(found.status()))
                 .flatMap(line -> Stream.ofNullable(UnidentifiedWithdrawals.findSubmittedLookalike(
                         tx, tx.fetchSingle(BATCHES, BATCHES.ID.eq(at.batchId())), line.uploaded())))
                 .findAny());
@@ -323,6 +324,8 @@ public record LineSearch(Transactions transactions) {
                 status = Status.REQUESTED;
             } else if (replacement != null) {
                 status = Status.REPLACED;
+            } else if (isHandled()) {
+                status = Status.HANDLED;
             } else if (batch.getReplacedBy() != null && row.verdict().mayBeOwed()) {
                 status = Status.DROPPED;
             } else if (refund == null && isWaiting()) {
@@ -358,6 +361,11 @@ public record LineSearch(Transactions transactions) {
                     || (row.verdict().isPayable() && batch.getId().equals(refund.batchId()))
                     || (refund.paymentId().equals(row.checked().getPaymentId())
                             && Objects.equals(row.checked().getAmountMinor(), refund.amountMinor()));
+        }
+
+        private boolean isHandled() {
+            return batch.getHandledUntil() != null
+                    && (row.verdict().mayBeOwed() || row.checked().getHandledAt() != null);
         }
 
         private boolean isWaiting() {

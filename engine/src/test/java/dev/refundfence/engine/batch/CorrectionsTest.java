@@ -107,7 +107,7 @@ class CorrectionsTest {
                 .containsEntry(LineResult.Outcome.REJECTED, 3);
         assertThat(List.of(shop.payouts("k-11"), shop.payouts("k-12"), shop.payouts("k-14")))
                 .containsExactly(1L, 0L, 1L);
-        assertThat(status(wrong, 12)).isEqualTo(FoundLine.Status.DROPPED);
+        assertThat(status(wrong, 12)).isEqualTo(FoundLine.Status.HANDLED);
         assertThat(shop.batch(wrong).unhandledLines())
                 .as("k-3 failed after the approval")
                 .isOne();

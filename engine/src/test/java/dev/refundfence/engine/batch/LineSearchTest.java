@@ -133,6 +133,16 @@ class LineSearchTest {
     }
 
     @Test
+    void line_that_was_marked_as_handled_says_so() {
+        long id = started(JANE, line(2, 99_000, "", ""));
+        fixture.runAndSend();
+
+        fixture.batches.markHandled(Scope.ALL, id, "ann", 1, "voucher");
+
+        assertThat(List.of(status(id, 1), status(id, 2))).containsExactly(Status.REQUESTED, Status.HANDLED);
+    }
+
+    @Test
     void line_of_a_cancelled_batch_links_to_the_line_that_replaced_it() {
         long wrong = started(JANE);
         fixture.batches.cancel(wrong, ANN, "wrong amount");

@@ -54,7 +54,7 @@ final class BatchBadges {
                     case WAITING -> "busy";
                     case PAUSED, NOT_CONFIRMED, DROPPED, CANCELLED, EARLIER_MONEY_RETURNED -> "warn";
                     case REJECTED -> "bad";
-                    case REQUESTED, NOT_APPROVED, REPLACED, WITHDRAWN, ALREADY_REFUNDED, LEFT_OUT -> "";
+                    case REQUESTED, NOT_APPROVED, REPLACED, HANDLED, WITHDRAWN, ALREADY_REFUNDED, LEFT_OUT -> "";
                 });
     }
 

@@ -86,8 +86,15 @@ class LinePageController {
 
     private static boolean mayStillBePaid(FoundLine.Status status) {
         return switch (status) {
-            case WAITING, PAUSED, NOT_APPROVED, DROPPED, CANCELLED, NOT_CONFIRMED, REJECTED, EARLIER_MONEY_RETURNED ->
-                true;
+            case WAITING,
+                    PAUSED,
+                    NOT_APPROVED,
+                    HANDLED,
+                    DROPPED,
+                    CANCELLED,
+                    NOT_CONFIRMED,
+                    REJECTED,
+                    EARLIER_MONEY_RETURNED -> true;
             case REQUESTED, REPLACED, WITHDRAWN, ALREADY_REFUNDED, LEFT_OUT -> false;
         };
     }
