@@ -94,7 +94,7 @@ class BatchLinesIT {
         assertThat(isInInbox(wrong)).isFalse();
 
         ShopBatch corrected = upload(all, TICKET, "100", "45");
-        corrected.start();
+        corrected.start("line_withdrawn");
         corrected.awaitEnd();
 
         assertPaid(others, 4_500L);
@@ -102,7 +102,7 @@ class BatchLinesIT {
         awaitInInbox(corrected, 1);
 
         ShopBatch rest = corrected.checkAgain();
-        rest.start("key_used");
+        rest.start("key_used", "line_withdrawn");
         rest.awaitEnd();
 
         assertPaid(all, 4_500L);
