@@ -254,7 +254,7 @@ class DeskIT {
         assertThat(bob.open(scene.page("refund", "return-40212"))
                         .press("Approve: mark €15.00 as refunded another way")
                         .text())
-                .contains("payout for the same purchase covered it");
+                .contains("payouts for the same purchase covered it");
         assertThat(scene.moved("return-40212")).containsExactly(1500L);
 
         scene.stripe.setStatusOfAllRefunds(DeskScene.atStripe("return-40212"), "failed");
