@@ -50,8 +50,8 @@ record FakeAccount(String provider, FakeProvider fake) {
     /** Like {@link #startWorkflow}, over HTTP. */
     void post(BenchHttp http, Contender application, String payment) throws Exception {
         String json = """
-                {"payment_id":"%s","amount_minor":%d,"currency":"EUR",
-                 "payment":{"provider":"%s","provider_payment_id":"%s","captured_minor":%d,"currency":"EUR"}}""".formatted(payment, MINOR / 2, provider, payment, MINOR);
+                {"payment_id":"%s","amount_minor":%s,"currency":"EUR",
+                 "payment":{"provider":"%s","provider_payment_id":"%s","captured_minor":%s,"currency":"EUR"}}""".formatted(payment, MINOR / 2, provider, payment, MINOR);
         http.call("POST", application.worker.url() + "/v1/refunds", payment, BenchHttp.JSON_TYPE, json);
     }
 
