@@ -277,8 +277,8 @@ final class Delivery {
      * Returns the delay until the refund's status is polled again, or null to stop polling.
      *
      * <p>The feed reports every outcome, but up to two minutes late. A customer may be waiting, so a new non-bulk refund is also polled
-     * after about 0.5, 2, 8, 32 and 128 seconds. Later polls are a safety net. An unfinished refund is polled after 1, 4, 16 and 64 days,
-     * and a finished refund is polled once more at the end of its watch period.
+     * after about 0.5, 2 and 8 seconds, and then every ten seconds for a minute. Later polls are a safety net. An unfinished refund is
+     * polled after 1, 4, 16 and 64 days, and a finished refund is polled once more at the end of its watch period.
      */
     private @Nullable Duration delayUntilNextRead(Claim claim, Refund refund) {
         Duration age = claim.age();
@@ -286,7 +286,9 @@ final class Delivery {
             return age.compareTo(watchClosedRefundsFor) >= 0 ? null : watchClosedRefundsFor.minus(age);
         }
         boolean isAwaited = !refund.request().bulk() && age.compareTo(FEED_INTERVAL) < 0;
-        return clamp(isAwaited ? Duration.ofMillis(500) : Duration.ofDays(1), age.multipliedBy(3), Duration.ofDays(64));
+        return isAwaited
+                ? clamp(Duration.ofMillis(500), age.multipliedBy(3), Duration.ofSeconds(10))
+                : clamp(Duration.ofDays(1), age.multipliedBy(3), Duration.ofDays(64));
     }
 
     /**

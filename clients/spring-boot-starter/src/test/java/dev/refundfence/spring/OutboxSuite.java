@@ -318,7 +318,21 @@ abstract class OutboxSuite {
 
         runRelayFor(Duration.ofDays(1));
 
-        assertThat(requests.size()).isBetween(2, 8);
+        assertThat(requests.size()).isBetween(2, 12);
+    }
+
+    @Test
+    void refund_that_waited_in_the_outbox_is_polled_within_ten_seconds() {
+        service.sendToReview("one");
+        request("one", 30);
+        advanceTime(Duration.ofSeconds(25));
+        processDueRows();
+        service.succeed("one");
+
+        advanceTime(Duration.ofSeconds(10));
+        processDueRows();
+
+        assertThat(calls).map(Refund::state).containsExactly(Refund.State.SUCCEEDED);
     }
 
     @Test
