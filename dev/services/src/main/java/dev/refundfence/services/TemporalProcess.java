@@ -39,6 +39,8 @@ final class TemporalProcess implements ServerControl {
         commandLine.addAll(arguments("127.0.0.1", port, uiPort));
         if (options.storage() == TemporalOptions.Storage.FILE_WITH_UI) {
             commandLine.addAll(List.of("--db-filename", "" + options.folder().resolve("temporal.db")));
+            // SQLite's default journal flushes to disk several times for each commit.
+            commandLine.addAll(List.of("--sqlite-pragma", "journal_mode=WAL"));
         }
         Path log = Folders.create(options.folder()).resolve("temporal.log");
         var process = new TemporalProcess(
