@@ -170,7 +170,11 @@ final class DayRun {
     private long awaitPaid(List<String> tickets, int count) throws Exception {
         Callable<Long> paid = () ->
                 tickets.stream().filter(stripe.paidAtNanoTime()::containsKey).count();
-        Wait.until(count + " lines have reached Stripe", 20, () -> paid.call() >= count);
+        // One wait for each step, so that only a batch that has stalled times out, and not one on a slow machine.
+        for (long reached = paid.call(); reached < count; reached = paid.call()) {
+            long before = reached;
+            Wait.until("more than " + before + " lines have reached Stripe", 50, () -> paid.call() > before);
+        }
         return paid.call();
     }
 
