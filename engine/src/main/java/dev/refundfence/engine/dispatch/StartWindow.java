@@ -15,10 +15,10 @@ final class StartWindow {
 
     private double size = USUAL_SIZE;
 
-    /** A worker has picked up a send this long after its claim. */
+    /** A worker has picked up a send this long after its claim. No delay grows the window by half a refund; 3 s shrinks it by one. */
     synchronized void noteDelay(Duration sinceClaim) {
-        double lateness = (double) sinceClaim.toMillis() / TARGET_DELAY.toMillis() - 1;
-        size = Math.max(MIN_SIZE, size - Math.min(1, lateness / 2));
+        double spare = 1 - (double) sinceClaim.toMillis() / TARGET_DELAY.toMillis();
+        size = Math.max(MIN_SIZE, size + Math.max(-1, spare / 2));
     }
 
     /** The window grows beyond its usual size only while it is used, as when a provider is slow to show payments. */

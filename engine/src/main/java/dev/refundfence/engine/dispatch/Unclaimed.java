@@ -19,7 +19,7 @@ import org.jooq.Table;
 import org.jooq.impl.DSL;
 
 /**
- * The admitted refunds that no worker has claimed yet, and the room for more.
+ * The admitted refunds that no worker has claimed yet, and the room for more. Claims that have not started their call also use that room.
  *
  * @param singleSends how many sends of single refunds are admitted, or are claimed and have not started
  * @param windowRoom how many more refunds fit into the {@link StartWindow}; may be negative

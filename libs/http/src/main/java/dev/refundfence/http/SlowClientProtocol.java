@@ -32,7 +32,7 @@ import org.springframework.core.annotation.Order;
  *
  * <p>A request takes a slot at its first byte, or waits for one, and keeps it until it is {@linkplain #markAuthenticated authenticated} or
  * has ended. Its headers and body must arrive within {@code server.tomcat.connection-timeout}, or within {@link #CROWDED_DEADLINE} while
- * no slot is free. We only cut a connection whose client we are waiting for.
+ * no slot is free. We only cut a connection whose client we are waiting for, to send or to read.
  * Thread-safe.
  */
 public final class SlowClientProtocol extends Http11NioProtocol {
@@ -106,10 +106,14 @@ public final class SlowClientProtocol extends Http11NioProtocol {
         boolean isCrowded = slots.availablePermits() == 0 || largeBodySlots.availablePermits() == 0;
         boolean isFull = getMaxConnections() > 0 && getConnectionCount() >= getMaxConnections();
         for (SocketWrapperBase<?> connection : getEndpoint().getConnections()) {
-            if (connection instanceof NioSocketWrapper socket && socket.interestOpsHas(SelectionKey.OP_READ)) {
+            if (!(connection instanceof NioSocketWrapper socket)) {
+                continue;
+            }
+            boolean awaitsReader = socket.interestOpsHas(SelectionKey.OP_WRITE);
+            if (awaitsReader || socket.interestOpsHas(SelectionKey.OP_READ)) {
                 Exchange exchange = exchanges.get(idOf(socket));
                 if (exchange == null ? isFull && isLongIdle(socket) : exchange.isOverdue(isCrowded || isFull)) {
-                    cut(socket);
+                    cut(socket, awaitsReader);
                 }
             }
         }
@@ -121,12 +125,15 @@ public final class SlowClientProtocol extends Http11NioProtocol {
     }
 
     /** Ends the input instead of closing the socket, so that the request's own thread responds and cleans up, as after a disconnect. */
-    private void cut(NioSocketWrapper socket) {
+    private void cut(NioSocketWrapper socket, boolean endsOutputToo) {
         SocketChannel channel = socket.getSocket().getIOChannel();
         try {
             // Checked last, because Tomcat gives a closed connection's NioChannel to the next connection.
             if (channel != null && !socket.isClosed()) {
                 channel.shutdownInput();
+                if (endsOutputToo) {
+                    channel.shutdownOutput();
+                }
             }
         } catch (IOException closedMeanwhile) {
             getLog().debug("A slow connection has already ended", closedMeanwhile);

@@ -30,6 +30,7 @@ class SlowClientProtocolTest {
 
     private final List<Socket> sockets = new ArrayList<>();
     private final Semaphore authenticated = new Semaphore(0);
+    private final Semaphore writing = new Semaphore(0);
     private final AtomicInteger reading = new AtomicInteger();
     private final AtomicInteger mostReading = new AtomicInteger();
     private WebServer server;
@@ -68,6 +69,17 @@ class SlowClientProtocolTest {
     }
 
     @Test
+    void clients_that_never_read_their_response_give_way_to_others() throws Exception {
+        start(NO_LIMIT, NO_LIMIT);
+        for (int i = 0; i < SlowClientProtocol.SLOTS; i++) {
+            send("GET /read HTTP/1.1\r\nHost: x\r\n\r\n");
+        }
+        writing.acquire(SlowClientProtocol.SLOTS);
+
+        assertThat(status(send("POST /read" + HALF_A_BODY + "2"))).isEqualTo("HTTP/1.1 200");
+    }
+
+    @Test
     void body_that_keeps_trickling_has_a_deadline() throws Exception {
         start(NO_LIMIT, 500);
         Socket socket = send("POST /read HTTP/1.1\r\nHost: x\r\nContent-Length: 200\r\n\r\n");
@@ -103,6 +115,7 @@ class SlowClientProtocolTest {
             connector.setProperty("maxConnections", "" + maxConnections);
             connector.setProperty("connectionTimeout", "" + timeoutMillis);
             connector.setProperty("acceptCount", "1000");
+            connector.setProperty("socket.txBufSize", "8192");
         });
         new SlowClientProtocol.Installer().customize(factory);
         server = factory.getWebServer(
@@ -127,6 +140,16 @@ class SlowClientProtocolTest {
 
     @SuppressWarnings("serial") // Never serialized.
     private final class Reader extends HttpServlet {
+
+        /** The response never ends. */
+        @Override
+        protected void doGet(HttpServletRequest request, HttpServletResponse response) throws IOException {
+            writing.release();
+            byte[] chunk = new byte[8192];
+            while (true) {
+                response.getOutputStream().write(chunk);
+            }
+        }
 
         @Override
         protected void doPost(HttpServletRequest request, HttpServletResponse response) throws IOException {

@@ -429,7 +429,7 @@ public sealed class PaymentBooks permits CompleteBooks {
         if (!isOrdinaryApartFrom(this::isConfirmedExternalRefund)) {
             return false;
         }
-        // Only a recount lowers what a refund has seen.
+        // If a refund has seen more external money than is left, the next recount must load it to lower that amount.
         long externalMinor = sumCountedMinor(this::isConfirmedExternalRefund);
         return externalMinor == 0 || refunds.values().stream().allMatch(refund -> refund.seenMinor() <= externalMinor);
     }

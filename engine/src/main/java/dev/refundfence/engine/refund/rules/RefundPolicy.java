@@ -552,8 +552,8 @@ public final class RefundPolicy {
     }
 
     /**
-     * Handles a send that lookups have confirmed as missing, or that cannot be looked up. Resends with the same key, or starts a review if
-     * it is too late for a resend.
+     * Handles a send that lookups have not found, or that cannot be looked up. Resends with the same key, or starts a review if it is too
+     * late for a resend.
      */
     private Decision resendOrReview(String text) {
         // Resends and lookups could alternate forever. So the first resend after the time limit for unknown outcomes is

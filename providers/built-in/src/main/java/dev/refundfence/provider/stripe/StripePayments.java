@@ -126,6 +126,7 @@ final class StripePayments {
 
     /** Empty if the payment must be fetched by its ID, which then gives the missing refunds or the error. */
     private static Optional<FoundPayment> fromListItem(StripeBody item) {
+        // This reader makes no request. Any that it needs fails, as if there were no room for it in the rate limit.
         var payment = new StripePayments(item.string("id"), null, _ -> new NeverSent("too_many_requests"), 1);
         try {
             return Optional.of(payment.toFoundPayment(item));
