@@ -89,7 +89,7 @@ public final class ContractsPage {
             ## After a lost response
 
             If a refund request gets no response from the provider, Refund Fence looks up the refund or waits for a webhook, and uses the status that the provider reports.
-            This table shows what happens if no lookup finds the refund and no webhook arrives. Times are counted from when the refund was first sent. After a worker has crashed, the lookup and the first resend come at once.
+            This table shows what happens if no lookup finds the refund and no webhook arrives. Times are counted from when the refund was first sent. After a worker has crashed, the lookup comes at once, and so does a resend if the table allows one.
 
             | provider | what happens |
             |---|---|
