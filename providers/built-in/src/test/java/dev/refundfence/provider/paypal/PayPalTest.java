@@ -330,7 +330,7 @@ class PayPalTest {
                 "http://api.sandbox.paypal.com/v1/notifications/certs/CERT-1",
                 "https://api.paypal.com/v1/notifications/certs/CERT-1",
                 "https://api.sandbox.paypal.com/v1/notifications/certs/CERT-1/../../../oauth2/token",
-                "http://169.254.169.254/v1/notifications/certs/CERT-1"
+                "http://internal.invalid/v1/notifications/certs/CERT-1"
             })
     void never_fetches_certificate_from_untrusted_url(String address) {
         paypal.refundInDashboard(CAPTURE, 1_000);
