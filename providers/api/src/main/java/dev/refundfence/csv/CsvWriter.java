@@ -19,10 +19,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CsvWriter {
 
-    // Matches the character after which a spreadsheet would see a formula begin (OWASP, "CSV Injection"): with - = + @
-    // or their full-width forms. A spreadsheet that expects another delimiter ignores our quotes, so a cell may also
-    // begin after such a delimiter or after a line break.
-    private static final String FORMULA_START = "[%s\\t\\r\\n](?=[\\h\\v\\p{C}\"]*[-=+@－＝＋＠])";
+    // Matches where a spreadsheet would see a formula begin (OWASP, "CSV Injection"): before - = + @ or their
+    // full-width forms. A spreadsheet that expects another delimiter ignores our quotes, so a cell may also begin after
+    // such a delimiter or after a line break.
+    private static final String FORMULA_START = "(?:^|(?<=[%s\\t\\r\\n]))(?=[\\h\\v\\p{C}\"]*[-=+@－＝＋＠])";
 
     private final Writer text;
     private final CSVFormat format;
@@ -55,8 +55,7 @@ public final class CsvWriter {
         return switch (cell) {
             case null -> "";
             case BigDecimal number -> number.toPlainString();
-            // The tab stands for the cell's start. Testing for that start in the pattern makes it several times slower.
-            default -> formulaStart.matcher("\t" + cell).replaceAll("$0'").substring(1);
+            default -> formulaStart.matcher(cell.toString()).replaceAll("'");
         };
     }
 
