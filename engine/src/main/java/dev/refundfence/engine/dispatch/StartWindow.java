@@ -15,7 +15,7 @@ final class StartWindow {
 
     private double size = USUAL_SIZE;
 
-    /** A worker has picked up a send this long after its claim. No delay grows the window by half a refund; 3 s shrinks it by one. */
+    /** A worker has picked up a send this long after its claim. At 0 s the window grows by a half; at 3 s it shrinks by one. */
     synchronized void noteDelay(Duration sinceClaim) {
         double spare = 1 - (double) sinceClaim.toMillis() / TARGET_DELAY.toMillis();
         size = Math.max(MIN_SIZE, size + Math.max(-1, spare / 2));
