@@ -102,14 +102,16 @@ class DeskBatchIT {
             // Her page follows by itself.
             awaitText(ann.open(page), "Our balance at Stripe is too low");
             awaitText(ann, "Fix a problem, then resend");
-            ann.assertAccessible().picture("batch-paused");
+            // The page can reload at any moment, which would interrupt axe and the keyboard.
+            String still = page + "&still=true";
+            ann.open(still).assertAccessible().picture("batch-paused").open(page);
             assertThat(bob.open("/desk").text()).contains("Batch summer-festival.csv is paused");
             unfunded.forEach(key -> scene.stripe.topUp(DeskScene.atStripe(key)));
-            bob.open(page).type("Describe how you added funds at Stripe", "transfer 4711");
+            bob.open(still).type("Describe how you added funds at Stripe", "transfer 4711");
             bob.press("Confirm the top-up and resume");
             awaitText(ann, "80 of 81 refunded");
 
-            ann.follow("Stop refreshing").follow("Review in bulk for “Fix a problem, then resend");
+            ann.open(still).follow("Review in bulk for “Fix a problem, then resend");
             assertThat(DeskScene.decide(ann, "Send the refund again", "Apply to selected"))
                     .contains("1 of 1 decisions saved");
             bob.open(scene.page("refund", declined)).press("Approve: ").follow("Batch " + page.replaceAll("\\D", ""));
