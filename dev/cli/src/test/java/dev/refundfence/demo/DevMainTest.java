@@ -41,7 +41,7 @@ class DevMainTest {
         assertThat(run(command, "--help")).isEqualTo(ExitStatus.SUCCESS);
         assertThat(out.toString()).contains("refunds " + command);
         assertThat(Files.readAllLines(Folders.home().resolve("refunds")))
-                .anyMatch(line -> line.contains(" " + command + " |") && line.contains(") develop "));
+                .anyMatch(line -> line.contains(" " + command + " |") && line.endsWith("--version) ;;"));
     }
 
     @Test
