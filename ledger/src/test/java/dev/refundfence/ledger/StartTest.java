@@ -181,7 +181,7 @@ class StartTest {
         assertThatThrownBy(() -> LedgerApplication.start(
                         "--ledger.callers.shop.webhooks.url=https://hidden", "--ledger.signature-window=300"))
                 .isInstanceOf(LedgerStartException.class)
-                .hasMessageContaining("the nearest one is ledger.callers.shop.webhook.url")
+                .hasMessageContaining("ledger.callers.shop.webhooks.url is not a setting")
                 .hasMessageContaining("must be a duration with its unit")
                 .hasMessageNotContaining("hidden");
     }

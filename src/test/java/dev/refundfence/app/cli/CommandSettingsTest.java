@@ -47,7 +47,7 @@ class CommandSettingsTest {
     @ValueSource(strings = {"migrate", "verify"})
     void misspelled_setting_in_file_stops_command(String command) throws IOException {
         assertThat(refunds(command, yaml("refunds.db.uri: jdbc:mysql://db/refunds")))
-                .contains("the nearest one is refunds.db.url")
+                .contains("refunds.db.uri is not a setting")
                 .endsWith("exit 2");
     }
 

@@ -42,38 +42,38 @@ class UnknownSettingsTest {
             "refunds.operators[0].roles", "viewer"));
 
     @ParameterizedTest
-    @CsvSource({
-        "refunds.approvals.above.EUR, refunds.approval.above.EUR",
-        "refunds.approval.EUR, refunds.approval.above.EUR",
-        "refunds.callers.shop.limit.EUR, refunds.callers.shop.limits.EUR",
-        "refunds.caller.shop.limits.EUR, refunds.callers.shop.limits.EUR",
-        "refunds.callers.shop.event.url, refunds.callers.shop.events.url",
-        "refunds.alone.per-paymet.EUR, refunds.alone.per-payment.EUR",
-        "refunds.operators[0].caller, refunds.operators[0].callers",
-        "refunds.db.check-evry, refunds.db.check-every",
-        "refunds.sweep.every, refunds.sweep-every",
-        "refunds.sso.isuer, refunds.sso.issuer",
-        "refunds.providers.stripe.contract.max-in-fligth, refunds.providers.stripe.contract.max-in-flight",
-        "refunds.providers.stripe.max-in-flight, refunds.providers.stripe.contract.max-in-flight",
-        "refunds.providers.stripe.reverse-transfers, refunds.providers.stripe.reverse-transfer",
-        "refunds.providers.stripe.webhook-secret, refunds.providers.stripe.webhook-secrets",
-        "refunds.plugins, REFUNDS_PLUGINS",
-        "refund.approval.above.EUR, refunds.approval.above.EUR",
-        "approval.above.EUR, refunds.approval.above.EUR",
-        "REFUNDS_APPROVALS_ABOVE_EUR, REFUNDS_APPROVAL_ABOVE_EUR",
-        "REFUNDS_CALLERS_SHOP_LIMIT_EUR, REFUNDS_CALLERS_SHOP_LIMITS_EUR",
-        "REFUNDS_ALONE_PER_DAY_EUR, REFUNDS_ALONE_PERDAY_EUR",
-        "REFUNDS_DB_PASWORD, REFUNDS_DB_PASSWORD",
-        "REFUNDS_RETENSION, REFUNDS_RETENTION",
-        "REFUNDS_PROVIDERS_STRIPE_SEND_REASONS, REFUNDS_PROVIDERS_STRIPE_SENDREASON",
-        "REFUNDS_PROVIDERS_STRIPE_CONTRACT_MAXIN_FLIGHT, REFUNDS_PROVIDERS_STRIPE_CONTRACT_MAXINFLIGHT",
-        "REFUNDS_PLUGIN, REFUNDS_PLUGINS",
-        "REFUND_APPROVAL_ABOVE_EUR, REFUNDS_APPROVAL_ABOVE_EUR"
-    })
-    void misspelled_setting_error_suggests_closest_name(String name, String nearest) {
+    @ValueSource(
+            strings = {
+                "refunds.approvals.above.EUR",
+                "refunds.approval.EUR",
+                "refunds.callers.shop.limit.EUR",
+                "refunds.operators[0].caller",
+                "refunds.db.check-evry",
+                "refunds.sweep.every",
+                "refunds.providers.stripe.contract.max-in-fligth",
+                "refunds.providers.stripe.max-in-flight",
+                "refunds.providers.stripe.reverse-transfers",
+                "refunds.providers.stripe.webhook-secret",
+                "refunds.plugins",
+                "refund.approval.above.EUR",
+                "approval.above.EUR",
+                "REFUNDS_APPROVALS_ABOVE_EUR",
+                "REFUNDS_CALLERS_SHOP_LIMIT_EUR",
+                "REFUNDS_ALONE_PER_DAY_EUR",
+                "REFUNDS_DB_PASWORD",
+                "REFUNDS_PROVIDERS_STRIPE_SEND_REASONS",
+                "REFUNDS_PROVIDERS_STRIPE_CONTRACT_MAXIN_FLIGHT",
+                "REFUNDS_PLUGIN",
+                "REFUND_APPROVAL_ABOVE_EUR",
+                "REFUDNS_APPROVAL_ABOVE_EUR",
+                "REFUMDS_PROVIDERS_STRIPE_REVERSE_TRANSFER",
+                "REFUNDSAPPROVAL_ABOVE_EUR",
+                "refunds-approval.above.EUR"
+            })
+    void misspelled_setting_is_rejected(String name) {
         set(name, SECRET);
 
-        assertThat(errors()).containsExactly(name + " is not a setting; the nearest one is " + nearest);
+        assertThat(errors()).containsExactly(name + " is not a setting (see docs/reference/settings.md)");
     }
 
     @Test
@@ -151,11 +151,11 @@ class UnknownSettingsTest {
                 .postProcessEnvironment(environment, new SpringApplication());
 
         assertThat(SettingsCheck.validate(SettingsCheck.settingsOf(environment)))
-                .containsExactly("refunds.leese is not a setting; the nearest one is refunds.lease");
+                .containsExactly("refunds.leese is not a setting (see docs/reference/settings.md)");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"REFUNDS", "REFUNDS_DB", "REFUNDS_TEMPORAL", "REFUNDS_PROVIDERS", "REFUNDS_CALLERS_SHOP"})
+    @ValueSource(strings = {"REFUNDS", "REFUNDS_DB", "REFUND_DB", "REFUNDS_TEMPORAL", "REFUNDS_PROVIDERS", "REFUNDS_CALLERS_SHOP"})
     void environment_variables_injected_by_kubernetes_are_not_mistaken_for_settings(String service) {
         variables.putAll(Map.of(
                 service + "_SERVICE_HOST", "10.0.0.7",
@@ -187,6 +187,8 @@ class UnknownSettingsTest {
         List.of("URL", "CALLER", "SECRET", "OPERATOR", "OPERATOR_PASSWORD", "DB_MIGRATION_USER", "DB_USER_HOSTS")
                 .forEach(name -> set("REFUNDS_" + name, "any"));
         List.of("URL", "CALLER", "SECRET", "BEARER_KEY").forEach(name -> set("REFUND_FENCE_" + name, "any"));
+        List.of("REFUND_BATCH_SIZE", "LEDGER_DB_URL", "FRONTEND_DB_URL", "DB_URL")
+                .forEach(name -> set(name, "of another program"));
 
         assertThat(errors()).isEmpty();
     }

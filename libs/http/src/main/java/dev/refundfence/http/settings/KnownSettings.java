@@ -1,16 +1,10 @@
 package dev.refundfence.http.settings;
 
-import java.lang.reflect.Parameter;
-import java.util.Arrays;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
-import org.springframework.boot.context.properties.bind.Name;
-import org.springframework.core.ResolvableType;
 
 /**
  * The names that a service understands. Immutable.
@@ -28,6 +22,7 @@ public record KnownSettings(
         Set<String> uncheckedGroups,
         Set<String> otherNames) {
 
+    private static final int MAX_TYPOS = 2;
     private static final Pattern SEPARATORS = Pattern.compile("[^A-Za-z0-9]");
 
     public KnownSettings {
@@ -36,72 +31,19 @@ public record KnownSettings(
         otherNames = Set.copyOf(otherNames);
     }
 
-    /**
-     * The known key with the fewest edits from {@code name}, which may be written as a key or as a variable. For example, {@code
-     * refunds.callers.shop.limit.EUR} gives {@code refunds.callers.shop.limits.EUR}.
-     */
-    String nearest(String name) {
-        List<String> words = Stream.of(name.split("[._\\[\\]]+")).distinct().toList();
-        Stream<String> ofAdapters = adapterKeys.entrySet().stream()
-                .flatMap(group -> group.getValue().stream().map(key -> group.getKey() + "." + key));
-        return Stream.of(keys(prefix, ResolvableType.forClass(type), words), ofAdapters, otherNames.stream())
-                .flatMap(keys -> keys)
-                .map(key -> Map.entry(distance(name, key), key))
-                .min(Map.Entry.<Integer, String>comparingByKey().thenComparing(Map.Entry.comparingByValue()))
-                .orElseThrow()
-                .getValue();
+    /** Whether these {@link #letters} begin like the part of a key that follows the prefix, such as {@code approval}. */
+    boolean startsWithTopLevelName(String letters) {
+        return Stream.of(type.getRecordComponents()).anyMatch(part -> letters.startsWith(letters(part.getName())));
     }
 
-    /** Whether this is the part of a key that follows the prefix, such as {@code approval}. */
-    boolean isTopLevel(String word) {
-        return Stream.of(type.getRecordComponents())
-                .anyMatch(part -> letters(part.getName()).equals(letters(word)));
-    }
-
-    /** All keys under {@code key}, with each of {@code words} tried as the key of a map and as the number in a list. */
-    private static Stream<String> keys(String key, ResolvableType type, List<String> words) {
-        Class<?> kind = type.toClass();
-        if (kind.isRecord()) {
-            return Stream.of(kind.getDeclaredConstructors()[0].getParameters())
-                    .filter(part -> !part.isAnnotationPresent(Name.class))
-                    .flatMap(part -> keys(key + "." + dashed(part), typeOf(part), words));
-        }
-        if (kind == Map.class) {
-            return words.stream().flatMap(word -> keys(key + "." + word, type.getGeneric(1), words));
-        }
-        if (kind == List.class) {
-            Stream<String> entries = Stream.concat(
-                            Stream.of("0"), words.stream().filter(word -> word.matches("\\d+")))
-                    .flatMap(number -> keys(key + "[" + number + "]", type.getGeneric(), words));
-            return type.getGeneric().toClass().isRecord() ? entries : Stream.concat(Stream.of(key), entries);
-        }
-        return Stream.of(key);
-    }
-
-    private static String dashed(Parameter part) {
-        return DataObjectPropertyName.toDashedForm(part.getName());
-    }
-
-    private static ResolvableType typeOf(Parameter part) {
-        return ResolvableType.forType(part.getParameterizedType());
-    }
-
-    /** The Levenshtein distance, without regard to case and separators. */
-    static int distance(String one, String other) {
-        String from = letters(one);
-        String to = letters(other);
-        int[] row = new int[to.length() + 1];
-        Arrays.setAll(row, column -> column);
-        for (int i = 1; i <= from.length(); i++) {
-            int diagonal = row[0];
-            row[0] = i;
-            for (int j = 1; j <= to.length(); j++) {
-                int replaced = diagonal + (from.charAt(i - 1) == to.charAt(j - 1) ? 0 : 1);
-                diagonal = row[j];
-                row[j] = Math.min(replaced, 1 + Math.min(row[j], row[j - 1]));
-            }
-        }
-        return row[to.length()];
+    /** Whether the word has the prefix's letters except for one or two, as {@code refund} and {@code refudns} have. */
+    boolean resemblesPrefix(String word) {
+        long differentLetters = (prefix + word)
+                .chars()
+                .filter(letter -> prefix.indexOf(letter) < 0 || word.indexOf(letter) < 0)
+                .distinct()
+                .count();
+        return differentLetters <= MAX_TYPOS && Math.abs(word.length() - prefix.length()) <= MAX_TYPOS;
     }
 
     static String letters(String name) {

@@ -45,7 +45,7 @@ public final class ServiceLinks {
         });
     }
 
-    private static boolean isLink(String name, String value) {
+    static boolean isLink(String name, String value) {
         return name.matches(NAME) || (name.endsWith("_PORT") && value.matches("(tcp|udp|sctp)://.*"));
     }
 }

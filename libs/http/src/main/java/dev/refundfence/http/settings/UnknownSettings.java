@@ -1,6 +1,5 @@
 package dev.refundfence.http.settings;
 
-import static dev.refundfence.http.settings.KnownSettings.distance;
 import static dev.refundfence.http.settings.KnownSettings.letters;
 
 import java.util.ArrayList;
@@ -32,9 +31,6 @@ import org.springframework.core.env.SystemEnvironmentPropertySource;
  */
 final class UnknownSettings {
 
-    // A name without our prefix that has more typos than this is assumed to belong to another program.
-    private static final int MAX_TYPOS = 2;
-
     private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{([^:}]+)");
 
     private final KnownSettings known;
@@ -62,11 +58,13 @@ final class UnknownSettings {
                             && isMeantForUs(given.getName(), isEnvironment)
                             && read.stream().noneMatch(other -> isSame(given, other))
                             && !known.otherNames().contains(spelling(given))
+                            && !ServiceLinks.isLink(
+                                    spelling(given), given.getValue().toString())
                             && !isAdapterKey(given.getName())
                             && !given.getValue().toString().isEmpty()
                             && skipped.stream().noneMatch(group -> isAtOrUnder(group, given.getName()))
                             && !isUsedAsPlaceholder(given))
-                    .map(given -> error(given, isEnvironment))
+                    .map(UnknownSettings::error)
                     .sorted()
                     .forEach(errors::add);
         }
@@ -111,18 +109,13 @@ final class UnknownSettings {
 
     /** Also true if the prefix itself is misspelt, or if a file omits it, as after a wrong indentation in YAML. */
     private boolean isMeantForUs(ConfigurationPropertyName name, boolean isEnvironment) {
-        String first = name.getElement(0, ConfigurationPropertyName.Form.UNIFORM);
-        if (first.equals(known.prefix())) {
-            return true;
-        }
-        if (first.startsWith(known.prefix()) || distance(first, known.prefix()) <= MAX_TYPOS) {
-            return isNearlyKnown(name.toString());
-        }
-        return !isEnvironment && known.isTopLevel(first) && isNearlyKnown(known.prefix() + "." + name);
-    }
-
-    private boolean isNearlyKnown(String name) {
-        return distance(name, known.nearest(name)) <= MAX_TYPOS;
+        String all = letters(name.toString());
+        String first = letters(name.getElement(0, ConfigurationPropertyName.Form.UNIFORM));
+        String prefix = known.prefix();
+        return first.equals(prefix)
+                || (first.startsWith(prefix) && known.startsWithTopLevelName(all.substring(prefix.length())))
+                || (known.resemblesPrefix(first) && known.startsWithTopLevelName(all.substring(first.length())))
+                || (!isEnvironment && known.startsWithTopLevelName(first));
     }
 
     private boolean isAdapterKey(ConfigurationPropertyName name) {
@@ -141,16 +134,12 @@ final class UnknownSettings {
                 .anyMatch(placeholder -> letters(placeholder.group(1)).equals(letters(spelling(given))));
     }
 
-    private String error(ConfigurationProperty given, boolean isEnvironment) {
+    private static String error(ConfigurationProperty given) {
         // Truncate the name, because in --refunds.db.password:secret the secret is parsed as part of the name.
         String name = spelling(given).replaceFirst("(?s)[^\\w.\\[\\]-].*", "");
-        boolean lacksPrefix = known.isTopLevel(given.getName().getElement(0, ConfigurationPropertyName.Form.UNIFORM));
-        String key = known.nearest(lacksPrefix ? known.prefix() + "." + name : name);
-        String nearest = isEnvironment ? KnownSettings.variableName(key) : key;
-        boolean isEntryOfKnownList = key.endsWith("]") && distance(name, key) == 0;
-        return nearest.equals(name) || isEntryOfKnownList
-                ? name + " is ignored: set it only once, as key=value, and number a list from 0 without gaps"
-                : name + " is not a setting; the nearest one is " + nearest;
+        return name.matches(".*(_\\d+|\\d])") || !name.equals(spelling(given))
+                ? name + " is ignored: check its name, write it as key=value, and number a list from 0 without gaps"
+                : name + " is not a setting (see docs/reference/settings.md)";
     }
 
     private static Stream<ConfigurationProperty> properties(IterableConfigurationPropertySource source) {
