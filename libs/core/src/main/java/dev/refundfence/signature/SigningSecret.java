@@ -14,9 +14,9 @@ public final class SigningSecret {
 
     private static final String ALGORITHM = "HmacSHA256";
 
-    private final SecretKeySpec key;
+    private final byte[] key;
 
-    private SigningSecret(SecretKeySpec key) {
+    private SigningSecret(byte[] key) {
         this.key = key;
     }
 
@@ -31,15 +31,20 @@ public final class SigningSecret {
             throw new IllegalArgumentException("a signing secret must have at least " + MIN_BYTES + " bytes, but has "
                     + bytes.length + "; generate one with: openssl rand -hex 32");
         }
-        return new SigningSecret(new SecretKeySpec(bytes, ALGORITHM));
+        return new SigningSecret(bytes);
     }
 
     /** The HMAC-SHA256 of the text's UTF-8 bytes. */
     public byte[] sign(String text) {
+        return hmacSha256(key, text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** For secrets of other origin, such as a provider's, which may be shorter. {@code key} must not be empty. */
+    public static byte[] hmacSha256(byte[] key, byte[] content) {
         try {
             Mac mac = Mac.getInstance(ALGORITHM);
-            mac.init(key);
-            return mac.doFinal(text.getBytes(StandardCharsets.UTF_8));
+            mac.init(new SecretKeySpec(key, ALGORITHM));
+            return mac.doFinal(content);
         } catch (NoSuchAlgorithmException | InvalidKeyException missing) {
             throw new IllegalStateException("this JDK does not support " + ALGORITHM, missing);
         }

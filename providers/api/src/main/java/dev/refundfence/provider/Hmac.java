@@ -1,17 +1,13 @@
 package dev.refundfence.provider;
 
+import dev.refundfence.signature.SigningSecret;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.List;
 import java.util.function.Function;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 
 /** Computes and checks HMAC-SHA256 signatures. Thread-safe. */
 public final class Hmac {
-
-    private static final String ALGORITHM = "HmacSHA256";
 
     private Hmac() {}
 
@@ -31,12 +27,6 @@ public final class Hmac {
 
     /** The HMAC-SHA256 of {@code signed}. {@code key} must not be empty. */
     public static byte[] sign(byte[] key, byte[] signed) {
-        try {
-            Mac mac = Mac.getInstance(ALGORITHM);
-            mac.init(new SecretKeySpec(key, ALGORITHM));
-            return mac.doFinal(signed);
-        } catch (GeneralSecurityException impossible) {
-            throw new IllegalStateException("this JDK does not support " + ALGORITHM, impossible);
-        }
+        return SigningSecret.hmacSha256(key, signed);
     }
 }
