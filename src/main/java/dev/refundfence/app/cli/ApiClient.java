@@ -25,6 +25,7 @@ import org.springframework.http.client.JdkClientHttpRequestFactory;
 import org.springframework.web.client.ResourceAccessException;
 import org.springframework.web.client.RestClient;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.PropertyNamingStrategies;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -39,6 +40,10 @@ final class ApiClient {
     // Longer than the server waits for a lock or a database connection.
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration LONG_TIMEOUT = Duration.ofMinutes(15);
+
+    private static final JsonMapper SNAKE_CASE = JsonMapper.builder()
+            .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
+            .build();
 
     /** Authenticates a request with a caller's signature, or with an operator's password or token. */
     interface Credentials {
@@ -73,6 +78,11 @@ final class ApiClient {
 
     static String encode(String text) {
         return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
+    }
+
+    /** Converts a response's JSON to the record that the API has made it from. */
+    static <T> T read(JsonNode json, Class<T> type) {
+        return SNAKE_CASE.treeToValue(json, type);
     }
 
     JsonNode get(String path) {

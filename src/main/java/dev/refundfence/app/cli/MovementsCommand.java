@@ -21,8 +21,6 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.PropertyNamingStrategies;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Saves a period's money movements as CSV, by paging through the operator API. */
 @Command(
@@ -31,10 +29,6 @@ import tools.jackson.databind.json.JsonMapper;
         description = "Saves a period's refunds, chargebacks, manual payouts and returns as CSV.",
         footer = "See docs/how-to/export-movements.md.")
 final class MovementsCommand implements Callable<Integer> {
-
-    private static final JsonMapper JSON = JsonMapper.builder()
-            .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
-            .build();
 
     @Spec
     private CommandSpec spec;
@@ -87,7 +81,7 @@ final class MovementsCommand implements Callable<Integer> {
             do {
                 JsonNode page = api.get(cursor.isEmpty() ? path : path + "&cursor=" + ApiClient.encode(cursor));
                 for (JsonNode item : page.required("items")) {
-                    JSON.treeToValue(item, ListedMovement.class).writeTo(csv, zone);
+                    ApiClient.read(item, ListedMovement.class).writeTo(csv, zone);
                     count++;
                 }
                 cursor = page.path("next_cursor").stringValueOpt().orElse("");

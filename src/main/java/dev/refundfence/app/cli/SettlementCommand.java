@@ -6,6 +6,8 @@ import dev.refundfence.app.operator.OperatorProblem;
 import dev.refundfence.app.settlement.Settlements;
 import dev.refundfence.app.settlement.StatementText;
 import dev.refundfence.engine.settlement.SettlementFile;
+import dev.refundfence.engine.settlement.Statement;
+import dev.refundfence.engine.settlement.Statement.Difference;
 import dev.refundfence.http.ProblemException;
 import java.io.IOException;
 import java.time.Duration;
@@ -81,13 +83,14 @@ final class SettlementCommand extends PrintingCommand {
         if (isLarge) {
             printProgress("preparing the statement");
         }
-        JsonNode statement = fetchStatement(api, path);
+        JsonNode answer = fetchStatement(api, path);
         if (reason != null) {
-            saveExplanations(api, path, statement, reason);
-            statement = fetchStatement(api, path);
+            saveExplanations(api, path, ApiClient.read(answer, Statement.class), reason);
+            answer = fetchStatement(api, path);
         }
-        print(statement, new StatementText(out(), statement)::print);
-        return statement.path("open").asLong() == 0 ? ExitStatus.SUCCESS : ExitStatus.FAILURE;
+        Statement statement = ApiClient.read(answer, Statement.class);
+        print(answer, () -> out().print(StatementText.of(statement)));
+        return statement.open() == 0 ? ExitStatus.SUCCESS : ExitStatus.FAILURE;
     }
 
     /** The options are checked before the upload, because a wrong one exits with status 2, which promises that nothing was stored. */
@@ -103,7 +106,7 @@ final class SettlementCommand extends PrintingCommand {
         }
     }
 
-    private JsonNode upload(ApiClient api, InputFile input) throws IOException {
+    private SettlementFile upload(ApiClient api, InputFile input) throws IOException {
         String path = "/settlements/" + encode(provider) + "?force=" + force + "&name=" + encode(input.name())
                 + (expectedRefundCount == null ? "" : "&refunds=" + expectedRefundCount);
         Response response = api.upload(path, input, sent -> {});
@@ -116,7 +119,7 @@ final class SettlementCommand extends PrintingCommand {
                 && !response.code().isEmpty()) {
             throw new IllegalArgumentException(response.detail());
         }
-        return api.requireSuccess(response);
+        return ApiClient.read(api.requireSuccess(response), SettlementFile.class);
     }
 
     private JsonNode fetchStatement(ApiClient api, String path) {
@@ -125,47 +128,37 @@ final class SettlementCommand extends PrintingCommand {
     }
 
     /** Waits until the application has stored and compared the file, and returns the file's path in the API. */
-    private String awaitComparison(ApiClient api, JsonNode uploaded) throws InterruptedException {
-        String path = "/settlements/" + uploaded.path("id").asLong();
-        JsonNode current = uploaded;
-        for (int polls = 0; !current.path("state").asString().equals(SettlementFile.State.DONE.word()); polls++) {
-            if (current.path("state").asString().equals(SettlementFile.State.INTERRUPTED.word())) {
+    private String awaitComparison(ApiClient api, SettlementFile uploaded) throws InterruptedException {
+        String path = "/settlements/" + uploaded.id();
+        SettlementFile current = uploaded;
+        for (int polls = 0; current.state() != SettlementFile.State.DONE; polls++) {
+            if (current.wasInterrupted()) {
                 throw new RejectedException(
                         "the import was interrupted, and the file is ignored; run the same command again");
             }
             if (polls % POLLS_PER_PROGRESS_LINE == 0) {
-                printProgress(current.path("state").asString() + ": "
-                        + current.path("lines_done").asLong() + " of "
-                        + current.path("content").path("refund_lines").asLong() + " refund lines");
+                printProgress(current.state().word() + ": " + current.linesDone() + " of "
+                        + current.content().refundLines() + " refund lines");
             }
             Thread.sleep(POLL_INTERVAL);
-            current = api.get(path);
+            current = ApiClient.read(api.get(path), SettlementFile.class);
         }
         return path;
     }
 
-    private void saveExplanations(ApiClient api, String path, JsonNode statement, String why) {
-        List<Map<String, Object>> explanations = new ArrayList<>();
+    private void saveExplanations(ApiClient api, String path, Statement statement, String why) {
+        List<Difference> toExplain = new ArrayList<>();
         for (String id : refundIdsToExplain) {
-            List<JsonNode> found = statement
-                    .path("differences")
-                    .valueStream()
-                    .filter(difference ->
-                            difference.path("provider_refund_id").asString().equals(id))
+            List<Difference> found = statement.differences().stream()
+                    .filter(difference -> difference.providerRefundId().equals(id))
                     .toList();
             if (found.isEmpty()) {
                 throw new RejectedException("the statement has no difference for " + id + "; no explanation was saved");
             }
-            found.stream()
-                    .filter(difference -> difference.path("open").asBoolean())
-                    .forEach(difference -> explanations.add(Map.of(
-                            "provider_refund_id",
-                            id,
-                            "digest",
-                            difference.path("digest").asString(),
-                            "reason",
-                            why)));
+            found.stream().filter(Difference::open).forEach(toExplain::add);
         }
-        explanations.forEach(explanation -> api.post(path + "/explanations", explanation));
+        toExplain.forEach(open -> api.post(
+                path + "/explanations",
+                Map.of("provider_refund_id", open.providerRefundId(), "digest", open.digest(), "reason", why)));
     }
 }

@@ -2,6 +2,13 @@ package dev.refundfence.app.cli;
 
 import static dev.refundfence.app.cli.ApiClient.encode;
 
+import dev.refundfence.app.batch.BatchResponse;
+import dev.refundfence.app.batch.BatchResponse.BatchPreview;
+import dev.refundfence.app.batch.BatchResponse.BatchProgress;
+import dev.refundfence.app.batch.BatchResponse.BatchTotal;
+import dev.refundfence.app.batch.BatchResponse.LinePage;
+import dev.refundfence.app.batch.BatchResponse.LineResponse;
+import dev.refundfence.app.batch.BatchResponse.WarnedLines;
 import dev.refundfence.app.batch.WarningNames;
 import dev.refundfence.app.text.TextTables;
 import dev.refundfence.core.Money;
@@ -21,6 +28,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Predicate;
@@ -35,7 +43,6 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
-import tools.jackson.databind.JsonNode;
 
 /**
  * Uploads a file of refund requests as a batch, and polls the batch until it finishes or needs an operator (docs/how-to/submit-files.md).
@@ -96,35 +103,33 @@ final class Submit implements Callable<Integer> {
         InputFile input = InputFile.of(file);
         ApiClient api = ApiClient.forCaller();
         Response uploaded = upload(api, input);
-        JsonNode batch = api.requireSuccess(uploaded);
+        BatchResponse batch = readBatch(api, uploaded);
         boolean isNew = uploaded.status() == 201;
-        String occasion =
-                batch.hasNonNull("occasion") ? " for " + batch.path("occasion").asString() : "";
-        print("batch " + batch.path("id") + ": " + batch.path("lines") + " lines" + occasion
-                + (isNew ? "" : ", uploaded before"));
+        String occasion = batch.occasion() == null ? "" : " for " + batch.occasion();
+        print("batch " + batch.id() + ": " + batch.lines() + " lines" + occasion + (isNew ? "" : ", uploaded before"));
         batch = awaitCheck(api, batch);
         if (checkAgain && needsCheckAgain(batch)) {
-            String path = "/batches/" + batch.path("id") + "/check-again";
-            batch = awaitCheck(api, api.requireSuccess(throwIfTemporaryError(api.send(HttpMethod.POST, path, null))));
+            String path = "/batches/" + batch.id() + "/check-again";
+            batch = awaitCheck(api, readBatch(api, api.send(HttpMethod.POST, path, null)));
         } else if (!isNew && !checkAgain && countWithOutcome(batch, "rejected") > 0) {
             print(
                     "the rejected lines were checked during the earlier upload; if you have fixed the cause, add --check-again");
         }
-        if (batch.hasNonNull("source_id")) {
-            print("batch " + batch.path("id") + " contains the unpaid lines of batch " + batch.path("source_id"));
+        if (batch.sourceId() != null) {
+            print("batch " + batch.id() + " contains the unpaid lines of batch " + batch.sourceId());
         }
 
-        if (batch.hasNonNull("replaced_by")) {
-            print("an operator has replaced this batch with the corrected batch " + batch.path("replaced_by"));
+        if (batch.replacedBy() != null) {
+            print("an operator has replaced this batch with the corrected batch " + batch.replacedBy());
         }
-        if (hasState(batch, "checked") && batch.hasNonNull("outdated_by")) {
-            print("nothing was paid, because the newer batch " + batch.path("outdated_by")
+        if (hasState(batch, "checked") && batch.outdatedBy() != null) {
+            print("nothing was paid, because the newer batch " + batch.outdatedBy()
                     + " has some of these keys and has started;"
                     + " if the other lines are still owed, run this again with --check-again");
         } else if (hasState(batch, "checked")) {
             printPreview(api, batch, confirmed);
-            if (batch.path("needs_approval").asBoolean()) {
-                if (batch.at("/preview/totals").isEmpty()) {
+            if (batch.needsApproval()) {
+                if (previewOf(batch).totals().isEmpty()) {
                     print("the batch has no lines to pay, so it needs no approval");
                     return reportUnpaidLines(batch, saveResult(api, batch));
                 }
@@ -142,7 +147,7 @@ final class Submit implements Callable<Integer> {
                 batch,
                 "paying",
                 Submit::isProgressingWithoutOperator,
-                now -> now.path("lines").asLong() - countWithOutcome(now, "waiting"));
+                now -> now.lines() - countWithOutcome(now, "waiting"));
         return reportAndSaveResult(api, batch);
     }
 
@@ -157,28 +162,22 @@ final class Submit implements Callable<Integer> {
         }
     }
 
-    private static JsonNode awaitCheck(ApiClient api, JsonNode batch) throws InterruptedException {
-        return pollWhile(
-                api,
-                batch,
-                "checking",
-                now -> hasState(now, "checking"),
-                now -> now.path("checked_lines").asLong());
+    private static BatchResponse awaitCheck(ApiClient api, BatchResponse batch) throws InterruptedException {
+        return pollWhile(api, batch, "checking", now -> hasState(now, "checking"), BatchResponse::checkedLines);
     }
 
     /** False for the batch that an earlier run with {@code --check-again} has made, so that a repeated run keeps its preview. */
-    private static boolean needsCheckAgain(JsonNode batch) {
-        if (batch.hasNonNull("replaced_by")) {
+    private static boolean needsCheckAgain(BatchResponse batch) {
+        if (batch.replacedBy() != null) {
             return false;
         }
-        if (batch.hasNonNull("outdated_by")) {
+        if (batch.outdatedBy() != null) {
             return true;
         }
-        if (batch.hasNonNull("source_id") && !batch.hasNonNull("ended_at")) {
+        if (batch.sourceId() != null && batch.endedAt() == null) {
             return false;
         }
-        return !hasState(batch, "checked")
-                || batch.at("/preview/verdicts/rejected").asLong() > 0;
+        return !hasState(batch, "checked") || countWithVerdict(batch, "rejected") > 0;
     }
 
     private Response upload(ApiClient api, InputFile input) throws IOException {
@@ -198,7 +197,11 @@ final class Submit implements Callable<Integer> {
                 || response.code().equals("parameter_invalid")) {
             throw new IllegalArgumentException(response.code() + ": " + response.detail());
         }
-        return throwIfTemporaryError(response);
+        return response;
+    }
+
+    private static BatchResponse readBatch(ApiClient api, Response response) {
+        return ApiClient.read(api.requireSuccess(throwIfTemporaryError(response)), BatchResponse.class);
     }
 
     private static Response throwIfTemporaryError(Response response) {
@@ -215,26 +218,28 @@ final class Submit implements Callable<Integer> {
      * Polls the batch while {@code condition} holds, also through a restart of the server, and returns its last state.
      * {@code done} gives the progress bar's position.
      */
-    private static JsonNode pollWhile(
-            ApiClient api, JsonNode first, String task, Predicate<JsonNode> condition, ToLongFunction<JsonNode> done)
+    private static BatchResponse pollWhile(
+            ApiClient api,
+            BatchResponse first,
+            String task,
+            Predicate<BatchResponse> condition,
+            ToLongFunction<BatchResponse> done)
             throws InterruptedException {
         if (!condition.test(first)) {
             return first;
         }
-        JsonNode batch = first;
+        BatchResponse batch = first;
         long answeredAt = System.nanoTime();
-        try (ProgressDisplay bar = new ProgressDisplay(task, first.path("lines").asLong())) {
+        try (ProgressDisplay bar = new ProgressDisplay(task, first.lines())) {
             for (long pause = MIN_POLL_INTERVAL.toMillis();
                     condition.test(batch);
                     pause = Math.min(2 * pause, MAX_POLL_INTERVAL.toMillis())) {
                 Thread.sleep(pause);
                 try {
-                    Response response =
-                            throwIfTemporaryError(api.send(HttpMethod.GET, "/batches/" + first.path("id"), null));
-                    batch = api.requireSuccess(response);
+                    batch = readBatch(api, api.send(HttpMethod.GET, "/batches/" + first.id(), null));
                     answeredAt = System.nanoTime();
                     bar.stepTo(done.applyAsLong(batch));
-                    bar.setMessage(hasState(batch, "running") ? formatCounts(batch.at("/progress/outcomes")) : "");
+                    bar.setMessage(hasState(batch, "running") ? formatCounts(progressOf(batch).outcomes()) : "");
                 } catch (NoResponseException outage) {
                     if (System.nanoTime() - answeredAt > MAX_TOLERATED_OUTAGE.toNanos()) {
                         throw outage;
@@ -247,40 +252,40 @@ final class Submit implements Callable<Integer> {
     }
 
     /** Whether the batch still has work that needs no operator's decision. */
-    private static boolean isProgressingWithoutOperator(JsonNode batch) {
+    private static boolean isProgressingWithoutOperator(BatchResponse batch) {
         boolean hasOnlyDecisionsLeft =
                 countWithOutcome(batch, "waiting") == 0 && countWithOutcome(batch, "needs_person") > 0;
         return (hasState(batch, "running") || hasState(batch, "cancelled"))
-                && !batch.hasNonNull("ended_at")
+                && batch.endedAt() == null
                 && !hasOnlyDecisionsLeft;
     }
 
-    private void printPreview(ApiClient api, JsonNode batch, Set<LineWarning> confirmed) {
-        JsonNode preview = batch.path("preview");
-        print(formatCounts(preview.path("verdicts")));
-        for (JsonNode total : preview.path("totals")) {
-            print("to pay at " + total.path("provider").asString() + ": " + formatSum(total, List.of(total))
-                    + " of " + total.path("payments") + " payments"
-                    + (total.path("balance_covers").asBoolean(true)
-                            ? ""
-                            : "; your balance at the provider does not cover this"));
+    private void printPreview(ApiClient api, BatchResponse batch, Set<LineWarning> confirmed) {
+        BatchPreview preview = previewOf(batch);
+        print(formatCounts(preview.verdicts()));
+        for (BatchTotal total : preview.totals()) {
+            print("to pay at " + total.provider() + ": " + formatSum(total, total.amountMinor(), total.lines()) + " of "
+                    + total.payments() + " payments"
+                    + (Boolean.FALSE.equals(total.balanceCovers())
+                            ? "; your balance at the provider does not cover this"
+                            : ""));
             printWarnings(total);
-            List<JsonNode> unconfirmed = groupsWith(total, warning -> !confirmed.contains(warning));
-            if (confirm != null && !batch.path("needs_approval").asBoolean() && !unconfirmed.isEmpty()) {
+            List<WarnedLines> unconfirmed = groupsWith(total, warning -> !confirmed.contains(warning));
+            if (confirm != null && !batch.needsApproval() && !unconfirmed.isEmpty()) {
                 print("  not confirmed, and will not be paid: " + formatSum(total, unconfirmed));
             }
         }
-        preview.path("daily_limit_left_minor").forEachEntry((currency, left) -> {
-            var amount = new Money(Math.abs(left.asLong()), currency);
+        preview.dailyLimitLeftMinor().forEach((currency, left) -> {
+            var amount = new Money(Math.abs(left), currency);
             print(
-                    left.asLong() < 0
+                    left < 0
                             ? "THIS EXCEEDS THE DAILY LIMIT by " + amount
                                     + ": the excess will wait until at least 00:00 UTC (batches may use 90% of the limit)"
                             : "this leaves " + amount + " of today's limit for other batches");
         });
-        long seconds = preview.path("seconds").asLong();
+        long seconds = preview.seconds();
         print("sending takes at least " + (seconds < 120 ? seconds + " s" : seconds / 60 + " min"));
-        long duplicates = preview.at("/verdicts/duplicate").asLong();
+        long duplicates = countWithVerdict(batch, "duplicate");
         if (duplicates > 0 && !mapping.isEmpty()) {
             print("EACH PAYMENT OR ITEM IS REFUNDED ONCE; duplicate lines that will be skipped: " + duplicates);
             print(
@@ -295,9 +300,9 @@ final class Submit implements Callable<Integer> {
         printLinesWithVerdict(api, batch, "needs_confirmation", "lines with warnings");
     }
 
-    private void printWarnings(JsonNode total) {
+    private void printWarnings(BatchTotal total) {
         for (LineWarning warning : LineWarning.values()) {
-            List<JsonNode> groups = groupsWith(total, warning::equals);
+            List<WarnedLines> groups = groupsWith(total, warning::equals);
             if (!groups.isEmpty()) {
                 print("  warning " + warning.word() + ", " + formatSum(total, groups) + ": " + warning.message());
             }
@@ -305,65 +310,53 @@ final class Submit implements Callable<Integer> {
     }
 
     /** The entries of a total's {@code warnings} that have a matching warning. Each entry counts the lines with one combination. */
-    private static List<JsonNode> groupsWith(JsonNode total, Predicate<LineWarning> matches) {
-        return total.path("warnings")
-                .valueStream()
-                .filter(group ->
-                        WarningNames.parse(warningNames(group)).stream().anyMatch(matches))
+    private static List<WarnedLines> groupsWith(BatchTotal total, Predicate<LineWarning> matches) {
+        return total.warnings().stream()
+                .filter(group -> WarningNames.parse(group.warnings()).stream().anyMatch(matches))
                 .toList();
     }
 
-    private static List<String> warningNames(JsonNode lineOrGroup) {
-        return lineOrGroup
-                .path("warnings")
-                .valueStream()
-                .map(JsonNode::asString)
-                .toList();
+    private static String formatSum(BatchTotal total, List<WarnedLines> groups) {
+        return formatSum(
+                total,
+                groups.stream().mapToLong(WarnedLines::amountMinor).sum(),
+                groups.stream().mapToLong(WarnedLines::lines).sum());
     }
 
-    /** Adds up these parts of a total, as in {@code 40.00 EUR in 2 refunds}. */
-    private static String formatSum(JsonNode total, List<JsonNode> parts) {
-        long minor = parts.stream()
-                .mapToLong(part -> part.path("amount_minor").asLong())
-                .sum();
-        long lines =
-                parts.stream().mapToLong(part -> part.path("lines").asLong()).sum();
-        return new Money(minor, total.path("currency").asString()) + " in " + lines
-                + (lines == 1 ? " refund" : " refunds");
+    /** Formats a part of the total, as in {@code 40.00 EUR in 2 refunds}. */
+    private static String formatSum(BatchTotal total, long minor, long lines) {
+        return new Money(minor, total.currency()) + " in " + lines + (lines == 1 ? " refund" : " refunds");
     }
 
-    private void printLinesWithVerdict(ApiClient api, JsonNode batch, String verdict, String meaning) {
-        long all = batch.at("/preview/verdicts/" + verdict).asLong();
+    private void printLinesWithVerdict(ApiClient api, BatchResponse batch, String verdict, String meaning) {
+        long all = countWithVerdict(batch, verdict);
         if (all == 0) {
             return;
         }
         print(meaning + ": " + all + (all > MAX_PREVIEW_LINES ? "; the first " + MAX_PREVIEW_LINES + " follow" : ""));
-        for (JsonNode line : api.get(
-                        "/batches/" + batch.path("id") + "/lines?verdict=" + verdict + "&limit=" + MAX_PREVIEW_LINES)
-                .path("items")) {
+        String path = "/batches/" + batch.id() + "/lines?verdict=" + verdict + "&limit=" + MAX_PREVIEW_LINES;
+        for (LineResponse line : ApiClient.read(api.get(path), LinePage.class).items()) {
             print(Stream.of(
-                            line.path("operation_key").asString("-"),
-                            line.hasNonNull("order_number")
-                                    ? "(order " + line.path("order_number").asString() + ")"
-                                    : "",
-                            line.path("code").asString(""),
-                            String.join(",", warningNames(line)),
-                            line.path("detail").asString(""))
+                            Objects.toString(line.operationKey(), "-"),
+                            line.orderNumber() == null ? "" : "(order " + line.orderNumber() + ")",
+                            Objects.toString(line.code(), ""),
+                            String.join(",", line.warnings()),
+                            Objects.toString(line.detail(), ""))
                     .filter(part -> !part.isEmpty())
-                    .collect(Collectors.joining(" ", "  line " + line.path("line") + " ", "")));
+                    .collect(Collectors.joining(" ", "  line " + line.line() + " ", "")));
         }
     }
 
-    private static boolean hasWarnings(JsonNode batch) {
-        return batch.at("/preview/verdicts/needs_confirmation").asLong() > 0;
+    private static boolean hasWarnings(BatchResponse batch) {
+        return countWithVerdict(batch, "needs_confirmation") > 0;
     }
 
     // There is no default, because nobody reads the preview when a script runs. Warnings can mean that the whole file
     // was exported again with new keys.
-    private static String confirmationNeededText(JsonNode batch) {
+    private static String confirmationNeededText(BatchResponse batch) {
         return "nothing was paid, because some lines have warnings; run this again with --confirm=KIND,..."
                 + " to include the lines with those warnings, or with --confirm=none to start without these "
-                + batch.at("/preview/verdicts/needs_confirmation") + " lines";
+                + countWithVerdict(batch, "needs_confirmation") + " lines";
     }
 
     /** False without a terminal. */
@@ -377,49 +370,43 @@ final class Submit implements Callable<Integer> {
                         new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)).readLine());
     }
 
-    private static JsonNode start(ApiClient api, JsonNode batch, Set<LineWarning> confirmed) {
+    private static BatchResponse start(ApiClient api, BatchResponse batch, Set<LineWarning> confirmed) {
         Map<String, Object> body =
-                Map.of("digest", batch.path("digest").asString(), "confirm", WarningNames.of(confirmed));
-        Response response =
-                throwIfTemporaryError(api.send(HttpMethod.POST, "/batches/" + batch.path("id") + "/start", body));
-        return api.requireSuccess(response);
+                Map.of("digest", Objects.requireNonNull(batch.digest()), "confirm", WarningNames.of(confirmed));
+        return readBatch(api, api.send(HttpMethod.POST, "/batches/" + batch.id() + "/start", body));
     }
 
-    private static String approvalNeededText(JsonNode batch) {
-        return "nothing was paid yet; an approver must approve batch " + batch.path("id") + " at the desk"
+    private static String approvalNeededText(BatchResponse batch) {
+        return "nothing was paid yet; an approver must approve batch " + batch.id() + " at the desk"
                 + (hasWarnings(batch) ? ", and choose which warnings to confirm" : "");
     }
 
-    private int reportAndSaveResult(ApiClient api, JsonNode batch) throws IOException {
-        print(batch.path("state").asString()
-                + (hasState(batch, "paused")
-                        ? " ("
-                                + (batch.path("pause").asString() + " "
-                                                + batch.path("note").asString(""))
-                                        .strip() + ")"
-                        : "")
-                + ": " + formatCounts(batch.at("/progress/outcomes")));
-        if (batch.at("/progress/open_refunds").asLong() > 0) {
-            print("open refunds, which can still be paid: " + batch.at("/progress/open_refunds"));
+    private int reportAndSaveResult(ApiClient api, BatchResponse batch) throws IOException {
+        BatchProgress progress = progressOf(batch);
+        String pause = (Objects.toString(batch.pause(), "") + " " + Objects.toString(batch.note(), "")).strip();
+        print(batch.state() + (hasState(batch, "paused") ? " (" + pause + ")" : "") + ": "
+                + formatCounts(progress.outcomes()));
+        if (progress.openRefunds() > 0) {
+            print("open refunds, which can still be paid: " + progress.openRefunds());
         }
         if (countWithOutcome(batch, "needs_person") > 0) {
-            print("waiting for an operator: " + formatCounts(batch.at("/progress/needs_person")));
+            print("waiting for an operator: " + formatCounts(progress.needsPerson()));
         }
-        if (!batch.path("checked_lines").equals(batch.path("lines"))) {
+        if (batch.checkedLines() != batch.lines()) {
             return ExitStatus.FAILURE;
         }
         Path saved = saveResult(api, batch);
-        return batch.hasNonNull("ended_at") ? reportUnpaidLines(batch, saved) : ExitStatus.NEEDS_OPERATOR;
+        return batch.endedAt() != null ? reportUnpaidLines(batch, saved) : ExitStatus.NEEDS_OPERATOR;
     }
 
-    private int reportUnpaidLines(JsonNode batch, Path result) throws IOException {
-        if (batch.path("lines").asLong() == 0) {
+    private int reportUnpaidLines(BatchResponse batch, Path result) throws IOException {
+        if (batch.lines() == 0) {
             print("there are no unpaid lines to check again; withdrawn lines are never included");
             return ExitStatus.SUCCESS;
         }
 
         long unpaid = countUnpaidLines(result);
-        long leftOut = batch.at("/preview/verdicts/left_out").asLong();
+        long leftOut = countWithVerdict(batch, "left_out");
         long withdrawn = countWithOutcome(batch, "withdrawn");
         if (unpaid > 0) {
             print("lines not paid: " + unpaid + "; see the result file for the reasons");
@@ -428,13 +415,13 @@ final class Submit implements Callable<Integer> {
         print((withdrawn > 0 ? "lines withdrawn: " + withdrawn + "; " : "")
                 + (leftOut > 0 ? "lines excluded by their status: " + leftOut + "; " : "")
                 + (withdrawn + leftOut > 0 ? "every other line is paid" : "every line is paid"));
-        return leftOut == batch.path("lines").asLong() ? ExitStatus.FAILURE : ExitStatus.SUCCESS;
+        return leftOut == batch.lines() ? ExitStatus.FAILURE : ExitStatus.SUCCESS;
     }
 
-    private Path saveResult(ApiClient api, JsonNode batch) throws IOException {
+    private Path saveResult(ApiClient api, BatchResponse batch) throws IOException {
         // The same file can become several batches, and none may replace the result of another.
         String prefix = file.equals("-") ? "" : file.replaceFirst("(?i)\\.(csv|xlsx)$", "") + ".";
-        Path target = resultFile != null ? resultFile : Path.of(prefix + "batch-" + batch.path("id") + ".result.csv");
+        Path target = resultFile != null ? resultFile : Path.of(prefix + "batch-" + batch.id() + ".result.csv");
         Path part = target.resolveSibling(target.getFileName() + ".part");
         try {
             Files.write(part, new byte[0]);
@@ -442,7 +429,7 @@ final class Submit implements Callable<Integer> {
             throw new RejectedException("cannot write " + target + "; run this again with --result FILE");
         }
         try {
-            Response response = throwIfTemporaryError(api.download("/batches/" + batch.path("id") + "/result", part));
+            Response response = throwIfTemporaryError(api.download("/batches/" + batch.id() + "/result", part));
             if (!response.isSuccess()) {
                 throw new RejectedException(response.code() + ": " + response.detail());
             }
@@ -474,18 +461,30 @@ final class Submit implements Callable<Integer> {
         }
     }
 
-    private static boolean hasState(JsonNode batch, String state) {
-        return batch.path("state").asString().equals(state);
+    private static boolean hasState(BatchResponse batch, String state) {
+        return batch.state().equals(state);
     }
 
-    private static long countWithOutcome(JsonNode batch, String outcome) {
-        return batch.at("/progress/outcomes/" + outcome).asLong();
+    private static long countWithOutcome(BatchResponse batch, String outcome) {
+        return progressOf(batch).outcomes().getOrDefault(outcome, 0);
+    }
+
+    private static long countWithVerdict(BatchResponse batch, String verdict) {
+        return batch.preview() == null ? 0 : batch.preview().verdicts().getOrDefault(verdict, 0);
+    }
+
+    private static BatchPreview previewOf(BatchResponse batch) {
+        return Objects.requireNonNull(batch.preview(), "a checked batch has a preview");
+    }
+
+    private static BatchProgress progressOf(BatchResponse batch) {
+        return Objects.requireNonNull(batch.progress(), "only the list of batches omits the progress");
     }
 
     /** Formats the counts that are not zero, such as {@code 98 paid, 2 rejected}. */
-    private static String formatCounts(JsonNode byName) {
-        return byName.properties().stream()
-                .filter(count -> count.getValue().asLong() > 0)
+    private static String formatCounts(Map<String, Integer> byName) {
+        return byName.entrySet().stream()
+                .filter(count -> count.getValue() > 0)
                 .map(count -> count.getValue() + " " + count.getKey())
                 .collect(Collectors.joining(", "));
     }

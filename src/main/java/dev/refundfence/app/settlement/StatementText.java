@@ -3,79 +3,77 @@ package dev.refundfence.app.settlement;
 import dev.refundfence.app.settings.InstalledProviders;
 import dev.refundfence.app.text.TextTables;
 import dev.refundfence.core.Money;
-import dev.refundfence.engine.settlement.DifferenceKind;
+import dev.refundfence.engine.settlement.SettlementFile;
 import dev.refundfence.engine.settlement.Statement;
+import dev.refundfence.engine.settlement.Statement.Difference;
+import dev.refundfence.engine.settlement.Statement.InBooks;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.PropertyNamingStrategies;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.JsonNodeFactory;
+import java.util.Objects;
+import java.util.stream.Stream;
 
-/** Prints a statement (how a settlement file differs from our records), given as the operator API's JSON, as plain text. */
-public record StatementText(PrintWriter out, JsonNode statement) {
+/** A statement (how a settlement file differs from our records) as plain text. */
+public final class StatementText {
 
     private static final DateTimeFormatter TIME_FORMAT =
             DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
-    private static final List<String> TOTAL_COLUMNS =
-            List.of("refunded_in_file", "refunded_in_books", "came_back_in_file", "came_back_in_books", "carried_over");
+    private static final List<String> TOTAL_HEADINGS = List.of(
+            "REFUNDED IN FILE", "REFUNDED IN RECORDS", "RETURNED IN FILE", "RETURNED IN RECORDS", "CARRIED OVER");
+    private static final List<String> DIFFERENCE_HEADINGS =
+            List.of("OPEN", "REFUND ID", "LINE", "IN FILE", "IN RECORDS", "STATE", "OUR REFUND");
 
-    private static final JsonMapper SNAKE_CASE_MAPPER = JsonMapper.builder()
-            .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
-            .build();
+    private final PrintWriter out;
+    private final Statement statement;
+
+    private StatementText(PrintWriter out, Statement statement) {
+        this.out = out;
+        this.statement = statement;
+    }
 
     /** The text that {@code ./refunds settlement} prints for this statement. */
     public static String of(Statement statement) {
         StringWriter text = new StringWriter();
-        new StatementText(new PrintWriter(text), SNAKE_CASE_MAPPER.valueToTree(statement)).print();
+        new StatementText(new PrintWriter(text), statement).print();
         return text.toString();
     }
 
-    public void print() {
-        JsonNode file = statement.path("file");
-        JsonNode content = file.path("content");
-        printLine("Settlement statement of " + text(content, "provider") + ", account " + text(content, "account"));
-        printLine("  file      " + text(content, "name") + " (" + text(content, "format") + ", "
-                + text(content, "refund_lines") + " refund lines)");
-        printLine("  SHA-256   " + text(content, "sha256"));
-        printLine("  uploaded  " + formatTime(file, "uploaded_at") + " by " + text(file, "uploaded_by"));
-        String period = statement.hasNonNull("period_from")
-                ? formatTime(statement, "period_from") + " to " + formatTime(statement, "period_until")
-                : "unknown";
-        printLine("  period    " + period + ", compared at " + formatTime(statement, "made_at"));
-        if (content.hasNonNull("ignored_warning")) {
-            printLine("  forced    although " + text(content, "ignored_warning"));
+    private void print() {
+        SettlementFile file = statement.file();
+        SettlementFile.Content content = file.content();
+        printLine("Settlement statement of " + content.provider() + ", account " + content.account());
+        printLine("  file      " + content.name() + " (" + content.format() + ", " + content.refundLines()
+                + " refund lines)");
+        printLine("  SHA-256   " + content.sha256());
+        printLine("  uploaded  " + TIME_FORMAT.format(file.uploadedAt()) + " by " + file.uploadedBy());
+        String period = statement.periodFrom() == null || statement.periodUntil() == null
+                ? "unknown"
+                : TIME_FORMAT.format(statement.periodFrom()) + " to " + TIME_FORMAT.format(statement.periodUntil());
+        printLine("  period    " + period + ", compared at " + TIME_FORMAT.format(statement.madeAt()));
+        if (content.ignoredWarning() != null) {
+            printLine("  forced    although " + content.ignoredWarning());
         }
-        if (content.hasNonNull("skipped_rows")) {
-            printLine("  skipped   " + text(content, "skipped_rows")
+        if (content.skippedRows() != null) {
+            printLine("  skipped   " + content.skippedRows()
                     + ": these rows may be refunds or disputes, so check them in the file");
         }
-        if (!InstalledProviders.hasEndMarker(text(content, "format"))) {
+        if (!InstalledProviders.hasEndMarker(content.format())) {
             printLine(
                     "  This file format does not show whether the file is complete. Use --refunds N to check it against the"
                             + " provider's summary.");
         }
-        if (statement.path("booked_after_last_row").asLong() > 0) {
-            printLine("  " + text(statement, "booked_after_last_row")
+        if (statement.bookedAfterLastRow() > 0) {
+            printLine("  " + statement.bookedAfterLastRow()
                     + " refunds were recorded as paid after the file's last row, and are not in any file yet.");
         }
         printTotals();
-        statement.path("counts").forEach(this::printDifferences);
-        long open = statement.path("open").asLong();
+        statement.counts().forEach(this::printDifferences);
         printLine("");
-        long awaited = statement
-                .path("counts")
-                .valueStream()
-                .filter(kind -> List.of(DifferenceKind.NOT_YET.word(), DifferenceKind.BEFORE_PERIOD.word())
-                        .contains(text(kind, "name")))
-                .mapToLong(kind -> kind.path("count").asLong())
-                .sum();
+        long open = statement.open();
+        long awaited = statement.countInNoFile();
         if (open > 0) {
             printLine(open + (open == 1 ? " difference is open." : " differences are open."));
         } else if (awaited > 0) {
@@ -87,87 +85,73 @@ public record StatementText(PrintWriter out, JsonNode statement) {
     }
 
     private void printTotals() {
-        ArrayNode rows = JsonNodeFactory.instance.arrayNode();
-        for (JsonNode total : statement.path("totals")) {
-            var row = rows.addObject();
-            for (String sum : TOTAL_COLUMNS) {
-                long count = total.path(sum).path("count").asLong();
-                Money amount = new Money(total.path(sum).path("minor").asLong(), text(total, "currency"));
-                row.put(totalHeading(sum), count == 0 ? "-" : amount + " (" + count + ")");
-            }
+        if (!statement.totals().isEmpty()) {
+            printLine("");
+            printLine("Totals (and number of refunds)");
+            TextTables.print(
+                    out,
+                    TOTAL_HEADINGS,
+                    statement.totals().stream().map(StatementText::totalRow).toList());
         }
-        TextTables.printSection(
-                out, "Totals (and number of refunds)", rows, totalHeading(String.join(" ", TOTAL_COLUMNS)));
-        if (statement.path("amounts_not_compared").asLong() > 0) {
-            printLine("  The file has " + text(statement, "amounts_not_compared")
+        if (statement.amountsNotCompared() > 0) {
+            printLine("  The file has " + statement.amountsNotCompared()
                     + " refunds only in the payout's currency, so their"
                     + " amounts were not compared. Download it with all columns.");
         }
-        if (statement.path("refunds_before_since").asLong() > 0) {
-            printLine("  Excluded by --since: " + text(statement, "refunds_before_since") + " refunds in the file.");
+        if (statement.refundsBeforeSince() > 0) {
+            printLine("  Excluded by --since: " + statement.refundsBeforeSince() + " refunds in the file.");
         }
     }
 
-    /** Replaces the terms in JSON field names with those that the desk uses. */
-    private static String totalHeading(String fields) {
-        return fields.replace("came_back", "returned").replace("in_books", "in_records");
-    }
-
-    private void printDifferences(JsonNode kind) {
-        ArrayNode rows = JsonNodeFactory.instance.arrayNode();
-        List<JsonNode> differences = statement
-                .path("differences")
-                .valueStream()
-                .filter(difference -> difference.path("name").equals(kind.path("name")))
+    private static List<String> totalRow(Statement.Total total) {
+        return Stream.of(
+                        total.refundedInFile(),
+                        total.refundedInBooks(),
+                        total.cameBackInFile(),
+                        total.cameBackInBooks(),
+                        total.carriedOver())
+                .map(sum ->
+                        sum.count() == 0 ? "-" : new Money(sum.minor(), total.currency()) + " (" + sum.count() + ")")
                 .toList();
-        for (JsonNode difference : differences) {
-            JsonNode books = difference.path("in_books");
-            rows.addObject()
-                    .put("open", difference.path("open").asBoolean() ? "yes" : "no")
-                    .put("refund_id", text(difference, "provider_refund_id"))
-                    .put("line", text(difference, "line"))
-                    .put("in_file", formatMoney(difference.path("in_file")))
-                    .put(
-                            "in_records",
-                            formatMoney(books.path("amount"))
-                                    + (difference.path("is_return").asBoolean() ? " returned" : ""))
-                    .put("state", text(books, "state"))
-                    .put(
-                            "our_refund",
-                            books.isObject() && !books.hasNonNull("operation_key")
-                                    ? "external refund"
-                                    : text(books, "operation_key"));
-        }
+    }
+
+    private void printDifferences(Statement.Count kind) {
+        List<Difference> differences = statement.differences().stream()
+                .filter(difference -> difference.name() == kind.name())
+                .toList();
         printLine("");
-        printLine(text(kind, "title") + " [" + text(kind, "name") + "]: " + text(kind, "count") + ", of which "
-                + text(kind, "open") + " open");
-        printLine("  " + text(kind, "advice"));
-        TextTables.print(out, rows, "open refund_id line in_file in_records state our_refund");
-        for (JsonNode difference : differences) {
-            JsonNode given = difference.path("explanation");
-            if (given.isObject()) {
-                printLine("  " + text(difference, "provider_refund_id") + " explained by " + text(given, "by") + ", "
-                        + formatTime(given, "at") + ": " + text(given, "reason"));
+        printLine(kind.title() + " [" + kind.name().word() + "]: " + kind.count() + ", of which " + kind.open()
+                + " open");
+        printLine("  " + kind.advice());
+        TextTables.print(
+                out,
+                DIFFERENCE_HEADINGS,
+                differences.stream().map(StatementText::differenceRow).toList());
+        for (Difference difference : differences) {
+            Statement.Explanation given = difference.explanation();
+            if (given != null) {
+                printLine("  " + difference.providerRefundId() + " explained by " + given.by() + ", "
+                        + TIME_FORMAT.format(given.at()) + ": " + given.reason());
             }
         }
-        if (kind.path("not_listed").asLong() > 0) {
-            printLine("  and " + text(kind, "not_listed") + " more, which will be listed after you resolve these");
+        if (kind.notListed() > 0) {
+            printLine("  and " + kind.notListed() + " more, which will be listed after you resolve these");
         }
+    }
+
+    private static List<String> differenceRow(Difference difference) {
+        InBooks books = difference.inBooks();
+        return List.of(
+                difference.open() ? "yes" : "no",
+                difference.providerRefundId(),
+                Objects.toString(difference.line(), "-"),
+                Objects.toString(difference.inFile(), "-"),
+                (books == null ? "-" : books.amount()) + (difference.isReturn() ? " returned" : ""),
+                books == null ? "-" : books.state(),
+                books == null ? "-" : Objects.toString(books.operationKey(), "external refund"));
     }
 
     private void printLine(String text) {
         out.println(TextTables.sanitize(text));
-    }
-
-    private static String formatMoney(JsonNode money) {
-        return money.isObject() ? new Money(money.path("minor").asLong(), text(money, "currency")).toString() : "-";
-    }
-
-    private static String formatTime(JsonNode object, String field) {
-        return TIME_FORMAT.format(Instant.parse(text(object, field)));
-    }
-
-    private static String text(JsonNode object, String field) {
-        return object.hasNonNull(field) ? object.path(field).asString() : "-";
     }
 }

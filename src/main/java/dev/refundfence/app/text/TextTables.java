@@ -5,10 +5,9 @@ import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import tools.jackson.databind.JsonNode;
 
-/** Prints JSON as text tables. */
+/** Prints text tables. */
 public final class TextTables {
 
     private static final int MAX_CELL_WIDTH = 60;
@@ -23,25 +22,17 @@ public final class TextTables {
         out.flush();
     }
 
-    /** Prints a table with a title, or nothing if there are no rows. */
-    public static void printSection(PrintWriter out, String title, JsonNode rows, String columns) {
-        if (!rows.isEmpty()) {
-            out.println();
-            out.println(title);
-            print(out, rows, columns);
-        }
+    private static String asText(JsonNode value) {
+        return value.asString(value.toString());
     }
 
-    /** Prints a table. {@code fields}: the columns' JSON field names, separated by spaces. */
-    public static void print(PrintWriter out, JsonNode rows, String fields) {
-        List<String> columns = List.of(fields.split(" "));
-        List<List<String>> lines = new ArrayList<>();
-        lines.add(columns.stream()
-                .map(name -> name.toUpperCase(Locale.ROOT).replace('_', ' '))
-                .toList());
-        rows.forEach(row ->
-                lines.add(columns.stream().map(name -> cellText(row.path(name))).toList()));
-        int[] widths = new int[columns.size()];
+    /** Prints a table whose rows have one cell for each heading. */
+    public static void print(PrintWriter out, List<String> headings, List<List<String>> rows) {
+        List<List<String>> lines = new ArrayList<>(List.of(headings));
+        rows.forEach(row -> lines.add(row.stream()
+                .map(cell -> Truncate.abbreviate(sanitize(cell), MAX_CELL_WIDTH))
+                .toList()));
+        int[] widths = new int[headings.size()];
         lines.forEach(line ->
                 Arrays.setAll(widths, i -> Math.max(widths[i], line.get(i).length())));
         for (List<String> line : lines) {
@@ -53,15 +44,6 @@ public final class TextTables {
             out.println(text.toString().stripTrailing());
         }
         out.flush();
-    }
-
-    private static String cellText(JsonNode value) {
-        String text = value.isNull() || value.isMissingNode() ? "-" : sanitize(asText(value));
-        return Truncate.abbreviate(text, MAX_CELL_WIDTH);
-    }
-
-    private static String asText(JsonNode value) {
-        return value.asString(value.toString());
     }
 
     /** Replaces control characters, so that text from providers and users cannot control the terminal. */
