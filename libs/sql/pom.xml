@@ -13,6 +13,7 @@
 
   <dependencies>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>
+    <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-core</artifactId></dependency>
     <!-- The work of a transaction writes its statements with jOOQ. -->
     <dependency><groupId>org.jooq</groupId><artifactId>jooq</artifactId></dependency>
     <!-- jOOQ's types carry its annotations; without them the compiler warns, which fails the build. -->

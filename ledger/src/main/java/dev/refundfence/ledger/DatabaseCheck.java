@@ -1,12 +1,18 @@
 package dev.refundfence.ledger;
 
+import dev.refundfence.core.Causes;
+import dev.refundfence.sql.ServerChecks;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
+import java.util.List;
+import java.util.function.Function;
 import javax.sql.DataSource;
+import org.jooq.DSLContext;
+import org.jooq.SQLDialect;
+import org.jooq.conf.Settings;
+import org.jooq.exception.DataAccessException;
+import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
-import org.springframework.core.NestedExceptionUtils;
 
 /** Refuses to start on a database whose settings, or a proxy in front of it, would break the ledger's guarantees. */
 final class DatabaseCheck {
@@ -22,67 +28,37 @@ final class DatabaseCheck {
 
     /** Checks that the server is reachable and writable, and that the session is READ COMMITTED in UTC. */
     void checkServer() {
-        try (Connection connection = database.getConnection()) {
-            requireSetting(connection, "SELECT @@global.read_only", "0", "is read-only");
-            requireSetting(
-                    connection,
-                    "SELECT @@session.transaction_isolation",
-                    "READ-COMMITTED",
-                    "does not run this session at READ COMMITTED");
-            requireSetting(
-                    connection,
-                    "SELECT TIMESTAMPDIFF(SECOND, UTC_TIMESTAMP(), NOW())",
-                    "0",
-                    "does not run this session in UTC");
-            connection.rollback();
-        } catch (SQLException failure) {
-            throw startFailure("is unreachable: " + rootCauseSummary(failure), failure);
+        List<String> errors = ServerChecks.sessionErrors(
+                runAndRollBack("is unreachable", sql -> sql.fetchSingle(ServerChecks.SESSION_SQL)), "LEDGER_DB_URL");
+        if (!errors.isEmpty()) {
+            throw startFailure("cannot be used: " + String.join("; ", errors), null);
         }
     }
 
-    /** Checks that a crash of the server's host cannot lose a commit. MariaDB's value 3 flushes even more often than 1. */
     void checkDurability() {
-        try (Connection connection = database.getConnection()) {
-            requireSetting(
-                    connection,
-                    "SELECT @@innodb_flush_log_at_trx_commit IN (1, 3) AND (NOT @@log_bin OR @@sync_binlog = 1)",
-                    "1",
-                    "can lose committed entries in a crash. Set innodb_flush_log_at_trx_commit=1 and sync_binlog=1 on the server."
-                            + " If this is intended, set LEDGER_ACCEPTED_RISKS=lost-commits");
-            connection.rollback();
-        } catch (SQLException failure) {
-            throw startFailure("is unreachable: " + rootCauseSummary(failure), failure);
+        List<String> missing = runAndRollBack("is unreachable", ServerChecks::missingDurabilitySettings);
+        if (!missing.isEmpty()) {
+            throw startFailure(
+                    "can lose committed entries in a crash. Set " + String.join(" and ", missing)
+                            + " on the server. If this is intended, set LEDGER_ACCEPTED_RISKS=lost-commits",
+                    null);
         }
     }
 
     /** Checks that the ledger's tables exist. The {@code verify} command needs this, because it runs no migrations. */
     void checkTables() {
-        try (Connection connection = database.getConnection();
-                Statement statement = connection.createStatement()) {
-            statement.executeQuery("SELECT 1 FROM wallet_tx LIMIT 1");
-            connection.rollback();
-        } catch (SQLException failure) {
-            throw startFailure("has no ledger tables: " + rootCauseSummary(failure), failure);
-        }
+        runAndRollBack("has no ledger tables", sql -> sql.fetch("SELECT 1 FROM wallet_tx LIMIT 1"));
     }
 
-    /**
-     * Checks that an UPDATE reports the rows that it matched, not only those that it changed, because the ledger's writes fail unless they
-     * report exactly one row. The test write is rolled back.
-     */
+    /** Checks that an UPDATE counts the rows that it matched, because the ledger's writes fail unless they report exactly one row. */
     void checkCountsMatchedRows() {
-        try (Connection connection = database.getConnection();
-                Statement statement = connection.createStatement()) {
-            statement.executeUpdate("INSERT INTO wallets (caller, account_id, currency, opening_minor, balance_minor)"
+        int matched = runAndRollBack("rejects a write", sql -> {
+            sql.execute("INSERT INTO wallets (caller, account_id, currency, opening_minor, balance_minor)"
                     + " VALUES ('', '', 'XXX', 0, 0)");
-            int matched = statement.executeUpdate("UPDATE wallets SET balance_minor = 0 WHERE caller = ''");
-            connection.rollback();
-            if (matched != 1) {
-                throw startFailure(
-                        "reports changed rows instead of matched rows; check the settings of any database proxy", null);
-            }
-        } catch (SQLException failure) {
-            throw startFailure("rejects a write: " + rootCauseSummary(failure), failure);
+            return sql.execute("UPDATE wallets SET balance_minor = 0 WHERE caller = ''");
+        });
+        if (matched != 1) {
+            throw startFailure("cannot be used: " + ServerChecks.COUNTS_CHANGED_ROWS, null);
         }
     }
 
@@ -90,20 +66,15 @@ final class DatabaseCheck {
         return LedgerStartException.unsuitableDatabase("The ledger's database at " + address + " " + why, cause);
     }
 
-    /** The first line of the innermost cause's message, because the driver's own message runs to five lines. */
-    private static String rootCauseSummary(Throwable failure) {
-        Throwable innermost = NestedExceptionUtils.getMostSpecificCause(failure);
-        return String.valueOf(innermost.getMessage()).lines().findFirst().orElse("no reason given");
-    }
-
-    private void requireSetting(Connection connection, String query, String expected, String complaint)
-            throws SQLException {
-        try (Statement statement = connection.createStatement();
-                ResultSet result = statement.executeQuery(query)) {
-            result.next();
-            if (!expected.equals(result.getString(1))) {
-                throw startFailure(complaint + " (" + query + " says " + result.getString(1) + ")", null);
-            }
+    private <T> T runAndRollBack(String complaint, Function<DSLContext, T> work) {
+        try (Connection connection = database.getConnection()) {
+            T result = work.apply(DSL.using(connection, SQLDialect.MYSQL, new Settings().withFetchWarnings(false)));
+            connection.rollback();
+            return result;
+        } catch (SQLException | DataAccessException failure) {
+            // Only the first line, because the driver's own message runs to five.
+            String why = String.valueOf(Causes.of(failure).getLast().getMessage());
+            throw startFailure(complaint + ": " + why.lines().findFirst().orElse("no reason given"), failure);
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.refundfence.ledger;
 
+import dev.refundfence.core.Causes;
 import java.util.List;
 import java.util.Locale;
 import org.springframework.beans.BeansException;
@@ -40,16 +41,8 @@ public class LedgerApplication {
         try {
             return builder(WebApplicationType.SERVLET).run(arguments);
         } catch (BeansException failed) {
-            throw unwrapStartFailure(failed);
+            throw Causes.find(failed, LedgerStartException.class).orElseThrow(() -> failed);
         }
-    }
-
-    private static RuntimeException unwrapStartFailure(BeansException failed) {
-        Throwable cause = failed;
-        while (cause != null && !(cause instanceof LedgerStartException)) {
-            cause = cause.getCause();
-        }
-        return cause instanceof LedgerStartException rejected ? rejected : failed;
     }
 
     /** Reads ledger.yml, not application.yml, because the ledger may share a class path with an application that has its own. */

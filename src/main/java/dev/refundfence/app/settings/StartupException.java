@@ -1,5 +1,6 @@
 package dev.refundfence.app.settings;
 
+import dev.refundfence.core.Causes;
 import dev.refundfence.http.settings.StrictBinder;
 import java.util.List;
 import java.util.Optional;
@@ -37,7 +38,7 @@ public class StartupException extends RuntimeException implements ExitCodeGenera
      * exception per bean, and its own exit status handling does not work here, because the command line catches the exception.
      */
     public static Optional<StartupException> findIn(Throwable failure) {
-        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+        for (Throwable cause : Causes.of(failure)) {
             if (cause instanceof StartupException rejected) {
                 return Optional.of(rejected);
             }

@@ -5,6 +5,7 @@ import dev.refundfence.app.limits.RequestPools;
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.app.settings.RefundsProperties.Db;
 import dev.refundfence.app.settings.StartupException;
+import dev.refundfence.core.Causes;
 import dev.refundfence.engine.Engine;
 import dev.refundfence.engine.db.DatabaseChecks;
 import dev.refundfence.engine.db.DatabaseLogin;
@@ -22,7 +23,6 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -178,9 +178,7 @@ public final class DatabaseStartup {
         }
 
         StartupException toStartRejection(String url, RuntimeException failure) {
-            List<Throwable> causes = Stream.<Throwable>iterate(failure, Objects::nonNull, Throwable::getCause)
-                    .toList()
-                    .reversed();
+            List<Throwable> causes = Causes.of(failure).reversed();
             String fix = causes.stream()
                     .map(this::adviceFor)
                     .filter(Objects::nonNull)

@@ -1,6 +1,7 @@
 package dev.refundfence.app.temporal;
 
 import dev.refundfence.app.settings.StartupException;
+import dev.refundfence.core.Causes;
 import dev.refundfence.workflow.contract.RefundSearchAttributes;
 import io.grpc.Metadata;
 import io.grpc.Status;
@@ -24,12 +25,10 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,7 +43,7 @@ public class TemporalCheck {
 
     private static final Logger LOG = LoggerFactory.getLogger(TemporalCheck.class);
     private static final long TIMEOUT_SECONDS = 5;
-    // The first call also loads gRPC's classes, which has taken over five seconds on a busy machine.
+    // The first call also loads gRPC's classes, which can take over five seconds on a busy machine.
     private static final long FIRST_CALL_TIMEOUT_SECONDS = 20;
     private static final Duration MAX_WAIT_AT_START = Duration.ofMinutes(2);
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(2);
@@ -160,7 +159,7 @@ public class TemporalCheck {
     }
 
     private static boolean hasCause(Throwable failure, Class<? extends Throwable> type) {
-        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause).anyMatch(type::isInstance);
+        return Causes.find(failure, type).isPresent();
     }
 
     /** Returns a message with the namespace, the error and the likely fix. */

@@ -11,7 +11,7 @@ import java.util.List;
  * @param port on the loopback address; 0 takes a free one
  * @param durable whether a confirmed COMMIT survives a power cut. Without that, tests are several times faster, and a
  *     killed server process still loses nothing. This needs {@code innodb_flush_log_at_trx_commit=2}: with 0, a kill
- *     was measured to lose thousands of confirmed commits.
+ *     can lose confirmed commits.
  * @param persistent whether a later run needs the data, which rules out a container of Testcontainers
  */
 public record DatabaseOptions(Path folder, int port, boolean durable, boolean persistent) {

@@ -3,6 +3,7 @@ package dev.refundfence.engine.db;
 import static dev.refundfence.engine.schema.Tables.PAYMENTS;
 import static dev.refundfence.engine.schema.Tables.PROVIDER_OBSERVATIONS;
 
+import dev.refundfence.sql.ServerChecks;
 import dev.refundfence.sql.TransactionRunner;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,12 +20,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DatabaseChecks {
 
-    /** Selects the session settings that {@link #sessionErrors} checks. The zone's offset and the lock wait are in seconds. */
-    static final String SESSION_SETTINGS_SQL = """
-            SELECT @@read_only AS read_only, @@innodb_read_only AS innodb_read_only,
-                @@transaction_isolation AS isolation_level, @@session.time_zone AS zone,
-                TIMESTAMPDIFF(SECOND, UTC_TIMESTAMP(), CURRENT_TIMESTAMP()) AS zone_offset,
-                @@innodb_lock_wait_timeout AS lock_wait""";
+    /** Selects the session settings that {@link #sessionErrors} checks. The lock wait is in seconds. */
+    static final String SESSION_SETTINGS_SQL = ServerChecks.SESSION_SQL + ", @@innodb_lock_wait_timeout AS lock_wait";
 
     private static final int MAX_LOCK_WAIT_SECONDS = 3;
 
@@ -54,9 +51,7 @@ public final class DatabaseChecks {
         if (schema != null) {
             errors.add(schema);
         } else if (!transactions.read(EngineProbe::countsMatchedRows)) {
-            errors.add(
-                    "UPDATE reports changed rows instead of matched rows, so a retried write looks like a conflict: set"
-                            + " useAffectedRows=false in the driver and in any database proxy");
+            errors.add(ServerChecks.COUNTS_CHANGED_ROWS);
         }
         if (errors.isEmpty()) {
             errors.addAll(new EngineProbe(transactions).findErrors());
@@ -109,36 +104,12 @@ public final class DatabaseChecks {
 
     /** The server's settings with which a crash of its host can lose committed transactions, each as it should be. */
     public static List<String> missingDurabilitySettings(Transactions transactions) {
-        Record server = transactions.read(
-                tx -> tx.fetchSingle("SELECT @@innodb_flush_log_at_trx_commit, @@sync_binlog, @@log_bin"));
-        List<String> missing = new ArrayList<>();
-        // MariaDB's value 3 flushes even more often.
-        if (!List.of(1, 3).contains(server.get(0, Integer.class))) {
-            missing.add("innodb_flush_log_at_trx_commit=1");
-        }
-        // Crash recovery rolls back a transaction that has not reached the binary log.
-        if (server.get(2, Boolean.class) && server.get(1, Integer.class) != 1) {
-            missing.add("sync_binlog=1");
-        }
-        return missing;
+        return transactions.read(ServerChecks::missingDurabilitySettings);
     }
 
     /** The wrong settings in a row of {@link #SESSION_SETTINGS_SQL}, each with its fix. */
     static List<String> sessionErrors(Record session) {
-        List<String> errors = new ArrayList<>();
-        if (session.get("read_only", Boolean.class) || session.get("innodb_read_only", Boolean.class)) {
-            errors.add(
-                    "the server is read-only: point REFUNDS_DB_URL at the primary, because Refund Fence does not use replicas");
-        }
-        String isolation = session.get("isolation_level", String.class);
-        if (!isolation.equals("READ-COMMITTED")) {
-            errors.add("the isolation level is " + isolation
-                    + ", not READ-COMMITTED: remove the proxy setting or init statement that changes it");
-        }
-        if (session.get("zone_offset", Long.class) != 0) {
-            errors.add("the session's time zone is " + session.get("zone") + ", not UTC: set connectionTimeZone=UTC and"
-                    + " forceConnectionTimeZoneToSession=true in the driver and in any database proxy");
-        }
+        List<String> errors = new ArrayList<>(ServerChecks.sessionErrors(session, "REFUNDS_DB_URL"));
         long lockWait = session.get("lock_wait", Long.class);
         if (lockWait < 1 || lockWait > MAX_LOCK_WAIT_SECONDS) {
             errors.add("innodb_lock_wait_timeout is " + lockWait + " s in the session, not 1 to "

@@ -1,5 +1,6 @@
 package dev.refundfence.sql;
 
+import dev.refundfence.core.Causes;
 import java.io.EOFException;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
@@ -39,7 +40,7 @@ public final class DatabaseWait {
             try {
                 return step.get();
             } catch (RuntimeException failure) {
-                Throwable cause = rootCause(failure);
+                Throwable cause = Causes.of(failure).getLast();
                 Duration left = Duration.ofNanos(deadline - System.nanoTime());
                 if (!isUnreachable(cause) || !left.isPositive()) {
                     throw failure;
@@ -63,10 +64,5 @@ public final class DatabaseWait {
                 || cause instanceof SocketTimeoutException
                 || cause instanceof EOFException
                 || cause instanceof SQLTransientConnectionException;
-    }
-
-    private static Throwable rootCause(Throwable failure) {
-        Throwable cause = failure.getCause();
-        return cause == null ? failure : rootCause(cause);
     }
 }

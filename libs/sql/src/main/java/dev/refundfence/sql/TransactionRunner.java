@@ -1,5 +1,6 @@
 package dev.refundfence.sql;
 
+import dev.refundfence.core.Causes;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Objects;
@@ -8,7 +9,6 @@ import java.util.function.Function;
 import org.jooq.DSLContext;
 import org.jooq.conf.Settings;
 import org.jooq.exception.DataAccessException;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -119,8 +119,9 @@ public abstract class TransactionRunner<X extends DSLContext> {
 
     /** The server's error number behind {@code failure}; 0 if there is none. */
     public static int errorCode(Throwable failure) {
-        SQLException cause = findSqlException(failure);
-        return cause == null ? 0 : cause.getErrorCode();
+        return Causes.find(failure, SQLException.class)
+                .map(SQLException::getErrorCode)
+                .orElse(0);
     }
 
     private <T> T runOnce(Function<X, TransactionResult<T>> work) throws SQLException {
@@ -217,7 +218,7 @@ public abstract class TransactionRunner<X extends DSLContext> {
     }
 
     private static DatabaseFailedException translateException(Exception e) {
-        Exception source = Objects.requireNonNullElse(findSqlException(e), e);
+        Exception source = Causes.find(e, SQLException.class).map(Exception.class::cast).orElse(e);
         String message = String.valueOf(source.getMessage());
         if (errorCode(e) == DUPLICATE_KEY) {
             return new DuplicateKeyException(message, e);
@@ -236,14 +237,5 @@ public abstract class TransactionRunner<X extends DSLContext> {
         return PERMANENT_ERRORS.contains(e.getErrorCode())
                 || (PERMANENT_SQLSTATE_CLASSES.stream().anyMatch(state::startsWith)
                         && !QUOTA_ERRORS.contains(e.getErrorCode()));
-    }
-
-    private static @Nullable SQLException findSqlException(Throwable failure) {
-        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-            if (cause instanceof SQLException found) {
-                return found;
-            }
-        }
-        return null;
     }
 }
