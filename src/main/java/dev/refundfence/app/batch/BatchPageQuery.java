@@ -18,7 +18,7 @@ public record BatchPageQuery(
         @Nullable
         String cursor) {
 
-    int size() {
+    public int size() {
         return limit == null ? 100 : limit;
     }
 }

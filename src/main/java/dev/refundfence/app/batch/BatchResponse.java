@@ -76,7 +76,7 @@ public record BatchResponse(
             Map<String, Integer> verdicts,
             long seconds,
             Map<String, Long> dailyLimitLeftMinor) {
-        static BatchPreview of(BatchReports.Preview preview) {
+        public static BatchPreview of(BatchReports.Preview preview) {
             return new BatchPreview(
                     preview.totals().stream().map(BatchTotal::of).toList(),
                     countsByName(preview.lines()),
@@ -154,7 +154,7 @@ public record BatchResponse(
             @Nullable Instant expectedEnd,
             int openRefunds) {
 
-        static BatchProgress of(BatchReports.Progress progress, int openRefunds) {
+        public static BatchProgress of(BatchReports.Progress progress, int openRefunds) {
             Map<String, Integer> causes = new LinkedHashMap<>();
             progress.needsPerson().forEach(group -> causes.put(group.cause(), group.lines()));
             return new BatchProgress(countsByName(progress.lines()), causes, progress.expectedEnd(), openRefunds);
@@ -209,7 +209,7 @@ public record BatchResponse(
             String outcome,
             @Nullable String code,
             @Nullable String detail) {
-        static LineResponse of(LineResult line) {
+        public static LineResponse of(LineResult line) {
             return new LineResponse(
                     line.number(),
                     line.key(),
@@ -226,7 +226,7 @@ public record BatchResponse(
         }
     }
 
-    static BatchResponse of(Batch batch, @Nullable BatchPreview preview, @Nullable BatchProgress progress) {
+    public static BatchResponse of(Batch batch, @Nullable BatchPreview preview, @Nullable BatchProgress progress) {
         boolean mayQuoteOperator = batch.state() == BatchState.CANCELLED;
         return new BatchResponse(
                 batch.id(),

@@ -1,4 +1,4 @@
-/** Parses uploaded files of refunds (batches), writes their outcomes as CSV, and handles callers' API requests for batches. */
+/** Parses uploaded files of refunds (batches), writes their outcomes as CSV, and has the API's records for batches. */
 @NullMarked
 package dev.refundfence.app.batch;
 

@@ -1,16 +1,33 @@
 package dev.refundfence.app.intake;
 
-import dev.refundfence.app.batch.BatchApi;
+import dev.refundfence.app.batch.BatchFileService;
 import dev.refundfence.app.batch.BatchPageQuery;
+import dev.refundfence.app.batch.BatchProblem;
 import dev.refundfence.app.batch.BatchResponse;
 import dev.refundfence.app.batch.BatchResponse.BatchPage;
+import dev.refundfence.app.batch.BatchResponse.BatchPreview;
+import dev.refundfence.app.batch.BatchResponse.BatchProgress;
 import dev.refundfence.app.batch.BatchResponse.LinePage;
+import dev.refundfence.app.batch.BatchResponse.LineResponse;
+import dev.refundfence.app.batch.CsvDownload;
 import dev.refundfence.app.batch.ExportMapping;
+import dev.refundfence.app.batch.InvalidFileException;
 import dev.refundfence.app.batch.WarningNames;
 import dev.refundfence.core.Caller;
+import dev.refundfence.engine.batch.Batch;
+import dev.refundfence.engine.batch.BatchReports;
+import dev.refundfence.engine.batch.BatchUploads;
+import dev.refundfence.engine.batch.Batches;
+import dev.refundfence.engine.batch.Batches.Actor;
+import dev.refundfence.engine.batch.LineResult;
 import dev.refundfence.engine.batch.LineWarning;
+import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.types.LineVerdict;
+import dev.refundfence.http.Created;
 import dev.refundfence.http.CsvBody;
+import dev.refundfence.http.ProblemCode;
+import dev.refundfence.http.ProblemException;
+import dev.refundfence.http.RequestProblem;
 import dev.refundfence.http.RequestReader;
 import dev.refundfence.http.StrictJson;
 import io.swagger.v3.oas.annotations.Operation;
@@ -42,10 +59,14 @@ import org.springframework.web.bind.annotation.RestController;
 @RequestMapping("/v1/batches")
 @PreAuthorize("hasRole('CALLER')")
 class BatchesController {
-    private final BatchApi api;
+    private final BatchFileService files;
+    private final Batches batches;
+    private final BatchReports reports;
 
-    BatchesController(BatchApi api) {
-        this.api = api;
+    BatchesController(BatchFileService files, Batches batches, BatchReports reports) {
+        this.files = files;
+        this.batches = batches;
+        this.reports = reports;
     }
 
     /**
@@ -96,21 +117,33 @@ class BatchesController {
             @ParameterObject ExportMapping mapping,
             @RequestAttribute(CsvBody.ATTRIBUTE) CsvBody file)
             throws IOException {
-        return api.upload(toCaller(caller), name, file.open(), mapping);
+        try {
+            BatchUploads.Uploaded uploaded =
+                    files.upload(caller.getName(), name == null ? "" : name, file.open(), mapping);
+            BatchResponse batch = toResponse(uploaded.batch());
+            return uploaded.isNew() ? Created.at("/v1/batches/" + batch.id()).body(batch) : ResponseEntity.ok(batch);
+        } catch (InvalidFileException rejected) {
+            throw new ProblemException(rejected.code(), "nothing was stored; " + rejected.getMessage());
+        }
     }
 
     /** Lists batches, newest first. */
     @GetMapping
     @Operation(operationId = "listBatches", summary = "List batches, newest first")
-    BatchPage list(Principal caller, @Valid @ParameterObject BatchPageQuery page) {
-        return api.list(toCaller(caller), page);
+    BatchPage list(Principal caller, @Valid @ParameterObject BatchPageQuery query) {
+        int size = query.size();
+        String cursor = query.cursor();
+        List<Batch> page = batches.list(Scope.of(toCaller(caller)), toCaller(caller), cursor == null ? null : Long.valueOf(cursor), size);
+        return new BatchPage(
+                page.stream().map(batch -> BatchResponse.of(batch, null, null)).toList(),
+                page.size() < size ? null : "" + page.getLast().id());
     }
 
     /** Retrieves a batch with its preview and progress. */
     @GetMapping("/{id}")
     @Operation(operationId = "getBatch", summary = "Get a batch with its preview and progress")
     BatchResponse show(Principal caller, @PathVariable String id) {
-        return api.show(toCaller(caller), id);
+        return toResponse(findVisibleOrThrow(caller, id));
     }
 
     /**
@@ -124,8 +157,14 @@ class BatchesController {
             Principal caller,
             @PathVariable String id,
             @RequestParam(required = false) @Nullable LineVerdict verdict,
-            @Valid @ParameterObject BatchPageQuery page) {
-        return api.lines(toCaller(caller), id, verdict, page);
+            @Valid @ParameterObject BatchPageQuery query) {
+        int size = query.size();
+        String cursor = query.cursor();
+        List<LineResult> page = reports.lines(
+                findVisibleOrThrow(caller, id).id(), verdict, cursor == null ? 0 : Integer.parseInt(cursor), size);
+        return new LinePage(
+                page.stream().map(LineResponse::of).toList(),
+                page.size() < size ? null : "" + page.getLast().line());
     }
 
     /**
@@ -135,7 +174,8 @@ class BatchesController {
     @PostMapping("/{id}/start")
     @Operation(operationId = "startBatch", summary = "Start paying a validated batch")
     BatchResponse start(Principal caller, @PathVariable String id, @RequestBody StartBody body) {
-        return api.start(toCaller(caller), id, body.digest(), parseConfirm(body));
+        Set<LineWarning> confirmed = parseConfirm(body);
+        return toResponse(batches.start(parseId(id), toActor(caller), body.digest(), confirmed));
     }
 
     private static Set<LineWarning> parseConfirm(StartBody body) {
@@ -154,7 +194,7 @@ class BatchesController {
     @PostMapping("/{id}/check-again")
     @Operation(operationId = "checkBatchAgain", summary = "Check a batch's unpaid lines again, as a new batch")
     BatchResponse checkAgain(Principal caller, @PathVariable String id) {
-        return api.checkAgain(toCaller(caller), id);
+        return toResponse(batches.checkAgain(parseId(id), toActor(caller)));
     }
 
     /**
@@ -164,14 +204,14 @@ class BatchesController {
     @PostMapping("/{id}/pause")
     @Operation(operationId = "pauseBatch", summary = "Pause a batch")
     BatchResponse pause(Principal caller, @PathVariable String id) {
-        return api.pause(toCaller(caller), id);
+        return toResponse(batches.pause(parseId(id), toActor(caller)));
     }
 
     /** Resumes a paused batch. If an operator paused the batch, only an operator can resume it. */
     @PostMapping("/{id}/resume")
     @Operation(operationId = "resumeBatch", summary = "Resume a paused batch")
     BatchResponse resume(Principal caller, @PathVariable String id) {
-        return api.resume(toCaller(caller), id);
+        return toResponse(batches.resume(parseId(id), toActor(caller)));
     }
 
     /**
@@ -181,7 +221,7 @@ class BatchesController {
     @PostMapping("/{id}/cancel")
     @Operation(operationId = "cancelBatch", summary = "Cancel a batch")
     BatchResponse cancel(Principal caller, @PathVariable String id) {
-        return api.cancel(toCaller(caller), id);
+        return toResponse(batches.cancel(parseId(id), toActor(caller), null));
     }
 
     /** Downloads the uploaded file with each line's current outcome. Available once the batch is validated. */
@@ -192,10 +232,64 @@ class BatchesController {
             description = "OK",
             content = @Content(mediaType = "text/csv", schema = @Schema(type = "string", format = "binary")))
     void downloadResult(Principal caller, @PathVariable String id, HttpServletResponse response) throws IOException {
-        api.sendResultFile(toCaller(caller), id, response);
+        Batch batch = findVisibleOrThrow(caller, id);
+        if (!BatchFileService.areAllLinesChecked(batch)) {
+            throw new ProblemException(
+                    BatchProblem.WRONG_STATE,
+                    "the result is not available until all lines of the batch have been checked");
+        }
+        CsvDownload.send(response, "batch-" + batch.id() + ".result.csv", bytes -> files.writeResultFile(batch, bytes));
     }
 
     private static Caller toCaller(Principal caller) {
         return new Caller(caller.getName());
+    }
+
+    private static Actor toActor(Principal caller) {
+        return Actor.caller(toCaller(caller));
+    }
+
+    private Batch findVisibleOrThrow(Principal caller, String id) {
+        return batches.find(Scope.of(toCaller(caller)), parseId(id)).orElseThrow(() -> notFound(id));
+    }
+
+    private BatchResponse toResponse(Batches.CommandResult result) {
+        return switch (result) {
+            case Batches.CommandResult.Done done -> toResponse(done.batch());
+            case Batches.CommandResult.Rejected rejected ->
+                throw new ProblemException(problemCode(rejected.reason()), rejected.message());
+        };
+    }
+
+    private BatchResponse toResponse(Batch found) {
+        // Read the batch and its line counts together, so an ended batch is never shown with waiting lines.
+        BatchReports.Progress progress = reports.progress(found.id());
+        Batch batch = progress.batch();
+        return BatchResponse.of(
+                batch,
+                batch.digest() == null ? null : BatchPreview.of(reports.preview(batch.id())),
+                BatchProgress.of(progress, reports.countOpenRefunds(batch.id())));
+    }
+
+    private static ProblemCode problemCode(Batches.RejectionReason reason) {
+        return switch (reason) {
+            case NOT_FOUND -> RequestProblem.NOT_FOUND;
+            case NOT_ALLOWED, OWN_BATCH, AUTHOR_REMOVED -> BatchProblem.NOT_ALLOWED;
+            case APPROVAL_REQUIRED -> BatchProblem.APPROVAL_REQUIRED;
+            case DIGEST_MISMATCH -> BatchProblem.DIGEST_MISMATCH;
+            case OUTDATED -> BatchProblem.PREVIEW_OUTDATED;
+            case BEING_CORRECTED, WRONG_STATE -> BatchProblem.WRONG_STATE;
+        };
+    }
+
+    private static long parseId(String id) {
+        if (!id.matches("\\d{1,18}")) {
+            throw notFound(id);
+        }
+        return Long.parseLong(id);
+    }
+
+    private static ProblemException notFound(String id) {
+        return new ProblemException(RequestProblem.NOT_FOUND, "no such batch: " + id);
     }
 }

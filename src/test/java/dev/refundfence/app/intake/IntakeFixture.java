@@ -1,7 +1,6 @@
 package dev.refundfence.app.intake;
 
 import com.zaxxer.hikari.HikariDataSource;
-import dev.refundfence.app.batch.BatchApi;
 import dev.refundfence.app.batch.BatchFileService;
 import dev.refundfence.app.limits.RequestPools;
 import dev.refundfence.app.settings.RefundsProperties;
@@ -81,7 +80,6 @@ final class IntakeFixture implements AutoCloseable {
         WaitingRequests.class,
         OutcomesController.class,
         BatchesController.class,
-        BatchApi.class,
         BatchFileService.class,
         DatabaseProblems.class
     })
