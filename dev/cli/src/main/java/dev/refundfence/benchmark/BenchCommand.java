@@ -48,24 +48,6 @@ public final class BenchCommand implements Callable<Integer> {
     Set<Measurement> skippedMeasurements = EnumSet.noneOf(Measurement.class);
 
     @Option(
-            names = "--warm-up",
-            paramLabel = "SECONDS",
-            description = "The total warm-up time for all implementations.")
-    int warmUpSeconds = 90;
-
-    @Option(names = "--rounds", paramLabel = "N", description = "The number of throughput and latency rounds.")
-    int rounds = 3;
-
-    @Option(
-            names = "--seconds",
-            paramLabel = "SECONDS",
-            description = "Seconds of full load per implementation and round.")
-    int secondsPerRound = 8;
-
-    @Option(names = "--default-compilers", description = "Use the JVM's default JIT compilers, as in production.")
-    boolean defaultCompilers;
-
-    @Option(
             names = "--production-server",
             scope = ScopeType.INHERIT,
             description = "Use Temporal's production server on MySQL; needs Go.")
@@ -98,10 +80,6 @@ public final class BenchCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        if (Math.min(warmUpSeconds, databaseDelayMillis) < 0 || Math.min(rounds, secondsPerRound) < 1) {
-            throw new IllegalArgumentException(
-                    "--warm-up and --database-delay must be at least 0, and every other number at least 1");
-        }
         Report report = new Benchmark(this).run();
         if (writeToDocs) {
             report.write(Folders.home().resolve("docs"));
@@ -110,8 +88,7 @@ public final class BenchCommand implements Callable<Integer> {
     }
 
     String describeOptions() {
-        return (defaultCompilers ? "The JVM's default compilers.\n" : "")
-                + (productionServer ? "Temporal's production server on MySQL.\n" : "")
+        return (productionServer ? "Temporal's production server on MySQL.\n" : "")
                 + (databaseDelayMillis > 0
                         ? databaseDelayMillis + " ms more for each round trip to the database.\n"
                         : "")

@@ -29,6 +29,9 @@ final class Benchmark {
     /** The number of concurrent clients. Each waits for one refund at a time, so about this many refunds are in progress under load. */
     private static final int CLIENTS = 32;
 
+    private static final int WARM_UP_SECONDS = 90;
+    private static final int ROUNDS = 3;
+    private static final int SECONDS_PER_ROUND = 8;
     private static final int LATENCY_SAMPLES_PER_ROUND = 17;
 
     private static final int CALLS_IN_FLIGHT_AT_KILL = 32;
@@ -45,15 +48,14 @@ final class Benchmark {
     Report run() throws Exception {
         List<Design> designs = options.designs.stream().sorted().toList();
         for (Design design : designs) {
-            generators.add(new LoadGenerator(
-                    new Contender(design, servers, contenderEnvironment(), options.defaultCompilers), servers));
+            generators.add(new LoadGenerator(new Contender(design, servers, contenderEnvironment(), false), servers));
         }
         for (LoadGenerator load : generators) {
             load.contender.worker.awaitReady();
         }
         Report report = new Report(designs, describeConditions(warmUp()));
-        for (int round = 0; round < options.rounds; round++) {
-            servers.progress.say("round " + (round + 1) + " of " + options.rounds);
+        for (int round = 0; round < ROUNDS; round++) {
+            servers.progress.say("round " + (round + 1) + " of " + ROUNDS);
             for (int turn = 0; turn < generators.size(); turn++) {
                 // A round runs the contenders in reverse order, so that the main baseline, the naive workflow, does not
                 // run straight after Refund Fence, whose leftover background work would slow it.
@@ -110,8 +112,8 @@ final class Benchmark {
             load.awaitFinished();
         }
         int done = 1;
-        while (Wait.secondsSince(began) < options.warmUpSeconds) {
-            servers.progress.say("warming up for " + options.warmUpSeconds + " s: " + done + " refunds each");
+        while (Wait.secondsSince(began) < WARM_UP_SECONDS) {
+            servers.progress.say("warming up for " + WARM_UP_SECONDS + " s: " + done + " refunds each");
             for (LoadGenerator load : generators) {
                 load.runClients(load.preparePayments(batch), CLIENTS, Long.MAX_VALUE);
             }
@@ -135,12 +137,12 @@ final class Benchmark {
     }
 
     private Map<Metric, Double> measureThroughput(LoadGenerator load) throws Exception {
-        List<String> keys = load.preparePayments(options.secondsPerRound * RATE_LIMIT);
+        List<String> keys = load.preparePayments(SECONDS_PER_ROUND * RATE_LIMIT);
         awaitIdle();
         Map<Metric, Double> before = readCounters(load.contender);
         double othersBefore = cpuMillisOf(other -> other.design != load.design);
         long began = System.nanoTime();
-        List<String> done = load.runClients(keys, CLIENTS, options.secondsPerRound);
+        List<String> done = load.runClients(keys, CLIENTS, SECONDS_PER_ROUND);
         load.awaitFinished();
         double seconds = Wait.secondsSince(began);
         double othersMillis = cpuMillisOf(other -> other.design != load.design) - othersBefore;
@@ -222,10 +224,10 @@ final class Benchmark {
 
     private String describeConditions(int warmUpRefunds) {
         return servers.describeMachine()
-                + "Warm-up: " + warmUpRefunds + " refunds each. Rounds: " + options.rounds + " of "
-                + options.secondsPerRound
+                + "Warm-up: " + warmUpRefunds + " refunds each. Rounds: " + ROUNDS + " of "
+                + SECONDS_PER_ROUND
                 + " s with "
-                + CLIENTS + " clients. Latency: " + options.rounds * LATENCY_SAMPLES_PER_ROUND + " samples each.\n"
+                + CLIENTS + " clients. Latency: " + ROUNDS * LATENCY_SAMPLES_PER_ROUND + " samples each.\n"
                 + BenchCommand.describeList("Skipped", options.skippedMeasurements) + options.describeOptions();
     }
 }

@@ -19,19 +19,16 @@ import picocli.CommandLine.ParentCommand;
         })
 final class DayCommand implements Callable<Integer> {
 
+    /** Stripe's limit, in requests a second for each endpoint. */
+    private static final int ENDPOINT_LIMIT = 25;
+
     @ParentCommand
     BenchCommand bench;
 
     @Option(
-            names = "--limit",
-            paramLabel = "N",
-            description = "The fake Stripe's limit, in requests per second for each endpoint.")
-    int endpointLimit = 25;
-
-    @Option(
             names = "--seconds",
             paramLabel = "SECONDS",
-            description = "How long the refunds should take at that limit, before the other traffic starts.")
+            description = "How long the refunds should take at Stripe's limit, before the other traffic starts.")
     int seconds = 100;
 
     @Option(
@@ -44,14 +41,13 @@ final class DayCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        if (bench.databaseDelayMillis < 0 || Math.min(endpointLimit, seconds) < 1) {
-            throw new IllegalArgumentException(
-                    "--database-delay must be at least 0, and every other number at least 1");
+        if (seconds < 1) {
+            throw new IllegalArgumentException("--seconds must be at least 1");
         }
         SharedServers servers = new SharedServers(bench);
         // A refund takes a read and a send, at two endpoints. So twice the limit uses all that the account allows.
-        int ourLimit = keepsDefaultLimit ? FakeAccount.DEFAULT_STRIPE_LIMIT : 2 * endpointLimit;
-        DayReport report = new DayRun(servers, endpointLimit, ourLimit).run(seconds);
+        int ourLimit = keepsDefaultLimit ? FakeAccount.DEFAULT_STRIPE_LIMIT : 2 * ENDPOINT_LIMIT;
+        DayReport report = new DayRun(servers, ENDPOINT_LIMIT, ourLimit).run(seconds);
         String text = report.text() + "\n" + servers.describeMachine() + bench.describeOptions();
         System.out.print("\n" + text);
         if (writeToDocs) {

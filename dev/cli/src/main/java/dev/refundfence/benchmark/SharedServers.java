@@ -39,6 +39,9 @@ final class SharedServers {
     final String databaseAddress;
 
     SharedServers(BenchCommand options) throws IOException, SQLException {
+        if (options.databaseDelayMillis < 0) {
+            throw new IllegalArgumentException("--database-delay must be at least 0");
+        }
         this.options = options;
         progress.say("starting; logs in " + LOG_FOLDER);
         Duration databaseDelay = Duration.ofMillis(options.databaseDelayMillis);

@@ -85,14 +85,14 @@ final class MassDemo {
     boolean run(Set<Phase> killPhases, Path result) throws IOException {
         upload();
         if (killPhases.contains(Phase.CHECK)) {
-            killDuring("the check", "checked_lines", 1);
+            killDuring("the check", "checked_lines");
         }
         start();
         if (killPhases.contains(Phase.ACCEPTANCE)) {
             // Lines are accepted shortly before their sends.
             awaitPercentPaid(10);
             await("the individual refunds", event::haveSinglesReachedStripe);
-            killDuring("the acceptance", "accepted_lines", 1);
+            killDuring("the acceptance", "accepted_lines");
         }
         awaitPercentPaid(20);
         if (killPhases.contains(Phase.SENDS)) {
@@ -149,8 +149,8 @@ final class MassDemo {
         printProgress("the shop has confirmed the preview; Stripe loses a fifth of its responses");
     }
 
-    private void killDuring(String phase, String counterColumn, int afterLines) {
-        await(phase, () -> tables.countBatchLinesDone(batchId, counterColumn) >= afterLines);
+    private void killDuring(String phase, String counterColumn) {
+        await(phase, () -> tables.countBatchLinesDone(batchId, counterColumn) > 0);
         stack.application().kill();
         long reached = tables.countBatchLinesDone(batchId, counterColumn);
         if (reached == event.ticketCount) {
