@@ -131,10 +131,8 @@ public final class Engine {
     public final ProviderCall providerCall;
     public final WorkerSteps workerSteps;
     public final OpenRefunds openRefunds;
-    public final PaymentReader paymentReader;
     public final OutflowCalls outflowCalls;
 
-    public final DailyLimits dailyLimits;
     public final PaymentIntake paymentIntake;
     public final Registrations registrations;
     public final PaymentCorrections paymentCorrections;
@@ -211,7 +209,7 @@ public final class Engine {
         fencedCalls =
                 new FencedCalls(transactions, providers, settings.maxDelayAfterClaim, admissions::noteSendPickedUp);
         fencedWrites = new FencedWrites(transactions, settings.workerName, providers);
-        paymentReader = new PaymentReader(providers, evidenceInbox);
+        var paymentReader = new PaymentReader(providers, evidenceInbox);
         providerCall = new ProviderCall(
                 fencedCalls,
                 callResults,
@@ -225,7 +223,7 @@ public final class Engine {
         openRefunds = new OpenRefunds(transactions);
         outflowCalls = new OutflowCalls(outflowLookups, paymentReads, evidenceInbox, providers, paymentReader);
 
-        dailyLimits = new DailyLimits(policy.dailyLimitsByCaller());
+        var dailyLimits = new DailyLimits(policy.dailyLimitsByCaller());
         var aloneLimits = new SingleOperatorLimits(policy.alonePerPayment(), policy.alonePerDay());
         WorkflowStart workflowStart = settings.workflowStarter == null
                 ? new WorkflowStart.Queued()

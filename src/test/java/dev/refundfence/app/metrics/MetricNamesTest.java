@@ -61,7 +61,7 @@ class MetricNamesTest {
             new MetricEvent.LateResponse(),
             new MetricEvent.ClaimTakenOver(),
             new MetricEvent.EvidenceStored("event", true),
-            new MetricEvent.StateChanged(RefundState.SUCCEEDED, null, Duration.ofSeconds(2)),
+            new MetricEvent.StateChanged(RefundState.SUCCEEDED, Duration.ofSeconds(2)),
             new MetricEvent.AdmissionExpired());
 
     private static final PrometheusMeterRegistry REGISTRY = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);

@@ -52,7 +52,7 @@ record BatchAcceptance(
         Transactions transactions,
         LineIntake intake,
         PaymentIntake paymentIntake,
-        ProviderAccess providers,
+        BatchProviders providers,
         BatchesRecord batch) {
 
     // Keep enough refunds in flight to stay busy during the runner's half-second sleep, one step of every other batch,

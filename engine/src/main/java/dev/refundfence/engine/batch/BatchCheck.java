@@ -86,7 +86,7 @@ final class BatchCheck {
 
     private final Transactions transactions;
     private final LineIntake intake;
-    private final ProviderAccess providers;
+    private final BatchProviders providers;
     private final BatchesRecord batch;
     private final Caller caller;
     private final CheckedPayments payments;
@@ -98,7 +98,7 @@ final class BatchCheck {
     private Map<Integer, Integer> withdrawnLookalikesByLine = Map.of();
     private boolean needsApproval;
 
-    BatchCheck(Transactions transactions, LineIntake intake, ProviderAccess providers, BatchesRecord batch) {
+    BatchCheck(Transactions transactions, LineIntake intake, BatchProviders providers, BatchesRecord batch) {
         this.transactions = transactions;
         this.intake = intake;
         this.providers = providers;

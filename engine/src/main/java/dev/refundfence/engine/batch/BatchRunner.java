@@ -41,7 +41,7 @@ public final class BatchRunner {
     private final PaymentIntake paymentIntake;
     private final Cancellations cancellations;
     private final BatchUploads uploads;
-    private final ProviderAccess providers;
+    private final BatchProviders providers;
     private final Duration lease;
     private final String runnerId = UUID.randomUUID().toString();
 
@@ -52,7 +52,7 @@ public final class BatchRunner {
             PaymentIntake paymentIntake,
             Cancellations cancellations,
             BatchUploads uploads,
-            ProviderAccess providers,
+            BatchProviders providers,
             Duration lease) {
         this.paymentIntake = paymentIntake;
         this.cancellations = cancellations;

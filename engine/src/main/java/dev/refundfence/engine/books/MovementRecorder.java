@@ -47,7 +47,7 @@ public final class MovementRecorder {
     private MovementRecorder() {}
 
     /** An outflow whose last movement differs from what it counts for. The amounts are minor units. */
-    public record Mismatch(long outflowId, String reference, long countedMinor, long listedMinor) {}
+    public record Mismatch(String reference, long countedMinor, long listedMinor) {}
 
     /** For an ordinary refund, whose outflow this transaction's previous statement has inserted. Takes one statement. */
     static void recordInserted(Tx tx, OwnRefund job, Instant sentAt) {
@@ -220,7 +220,6 @@ public final class MovementRecorder {
             MoneyMovementsRecord last = lastRows.get(outflow.getId());
             if (!toAppend(last, outflow).isEmpty()) {
                 found.add(new Mismatch(
-                        outflow.getId(),
                         outflow.getReference(),
                         payoutOf(outflow) == null ? 0 : outflow.getAmountMinor(),
                         last == null ? 0 : Math.max(0, last.getAmountMinor())));

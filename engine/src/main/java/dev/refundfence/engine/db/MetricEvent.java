@@ -6,7 +6,6 @@ import dev.refundfence.refund.IntakeResult;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.WriteResult;
 import java.time.Duration;
-import org.jspecify.annotations.Nullable;
 
 /**
  * An event for the metrics. An event named {@code ...Requested} is reported for every request, whatever its result. A change in the
@@ -44,11 +43,9 @@ public sealed interface MetricEvent {
     /**
      * A refund changed its state in a way that its caller is notified of. Not reported for new refunds, accepted or rejected.
      *
-     * @param reviewReason why it is in review; null unless it is
      * @param sinceAccepted how long after its acceptance, by the database's clock
      */
-    record StateChanged(RefundState state, @Nullable String reviewReason, Duration sinceAccepted)
-            implements MetricEvent {}
+    record StateChanged(RefundState state, Duration sinceAccepted) implements MetricEvent {}
 
     /** The dispatcher allowed a refund's next provider call a second time, because no worker had claimed the refund in time. */
     record AdmissionExpired() implements MetricEvent {}

@@ -3,6 +3,7 @@ package dev.refundfence.engine.dispatch;
 import static dev.refundfence.engine.schema.Tables.PROVIDER_CONTROLS;
 
 import dev.refundfence.engine.db.DatabaseClock;
+import dev.refundfence.engine.db.Inserts;
 import dev.refundfence.engine.db.OperatorActions;
 import dev.refundfence.engine.db.OperatorActions.Action;
 import dev.refundfence.engine.db.OperatorActions.Kind;
@@ -218,8 +219,7 @@ public record ProviderControls(Transactions transactions) {
                 .set(PROVIDER_CONTROLS.PROVIDER, provider)
                 .set(PROVIDER_CONTROLS.CHANGED_BY, changedBy)
                 .set(PROVIDER_CONTROLS.CHANGED_AT, changedAt);
-        // Plain SQL, because MariaDB rejects what jOOQ generates for MySQL.
-        tx.execute("{0} ON DUPLICATE KEY UPDATE provider = provider", insert);
+        Inserts.orUpdate(tx, insert, PROVIDER_CONTROLS.PROVIDER, PROVIDER_CONTROLS.PROVIDER);
         return tx.selectFrom(PROVIDER_CONTROLS)
                 .where(PROVIDER_CONTROLS.PROVIDER.eq(provider))
                 .forUpdate()

@@ -12,8 +12,6 @@ import org.jspecify.annotations.Nullable;
 /** Something that a provider has said about one refund. {@link Evidence#record} takes every kind. */
 sealed interface Report {
 
-    Origin origin();
-
     /**
      * The response to a worker's send or lookup.
      *
@@ -39,8 +37,7 @@ sealed interface Report {
     /** The refund that the lookup of an outflow has found. {@code shown} must have a {@link ProviderEvent#refund}. */
     record LookupResult(OutflowLookups.Claim claim, ProviderEvent shown) implements Report {
 
-        @Override
-        public Origin origin() {
+        Origin origin() {
             return claim.origin();
         }
     }

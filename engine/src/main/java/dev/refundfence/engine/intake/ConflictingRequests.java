@@ -10,8 +10,10 @@ import dev.refundfence.core.Sha256;
 import dev.refundfence.engine.books.PaymentTables;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.Inserts;
+import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.db.Tx;
 import dev.refundfence.engine.schema.tables.records.ConflictingRequestsRecord;
+import dev.refundfence.refund.IntakeResult.Conflict;
 import dev.refundfence.refund.OperatorText;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.ValidRefundRequest;
@@ -36,6 +38,12 @@ final class ConflictingRequests {
     private static final Logger LOG = LoggerFactory.getLogger(ConflictingRequests.class);
 
     private ConflictingRequests() {}
+
+    static void logAndRecord(Transactions transactions, ValidRefundRequest request, Conflict conflict) {
+        LOG.warn("operation_key_conflict: refund {} was rejected: {}", request.key(), conflict.message());
+        Money amount = request.all() ? null : request.amount();
+        transactions.write(tx -> record(tx, request.key(), request.paymentId(), amount, conflict.message()));
+    }
 
     /** Idempotent. A request that has left the inbox stays out of it. Returns whether there was room for the request. */
     static boolean record(Tx tx, RefundKey key, @Nullable String paymentId, @Nullable Money amount, String message) {

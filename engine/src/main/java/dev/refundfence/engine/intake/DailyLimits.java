@@ -4,6 +4,7 @@ import static dev.refundfence.engine.schema.Tables.DAILY_TOTALS;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.db.DatabaseClock;
+import dev.refundfence.engine.db.Inserts;
 import dev.refundfence.engine.db.Tx;
 import dev.refundfence.engine.schema.tables.records.DailyTotalsRecord;
 import dev.refundfence.refund.IntakeResult;
@@ -14,7 +15,6 @@ import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.LongSupplier;
-import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -92,9 +92,7 @@ public record DailyLimits(Map<String, Map<String, Long>> byCaller) {
                 .set(DAILY_TOTALS.CURRENCY, amount.currency())
                 .set(DAILY_TOTALS.UTC_DAY, today)
                 .set(DAILY_TOTALS.ACCEPTED_MINOR, amount.minor());
-        // Plain SQL, because MariaDB rejects what jOOQ generates for MySQL.
-        tx.execute(
-                "{0} ON DUPLICATE KEY UPDATE accepted_minor = accepted_minor + {1}", insert, DSL.val(amount.minor()));
+        Inserts.orUpdate(tx, insert, DAILY_TOTALS.ACCEPTED_MINOR, DAILY_TOTALS.ACCEPTED_MINOR.plus(amount.minor()));
         return todaysTotal(tx, caller, amount.currency(), now);
     }
 

@@ -124,13 +124,7 @@ public final class RefundIntake {
     private IntakeResult recordResult(ValidRefundRequest request, IntakeResult result) {
         if (result instanceof Conflict conflict) {
             // The caller has reused a key, and may ignore our response. The customer may then never be paid.
-            LOG.warn("operation_key_conflict: refund {} was rejected: {}", request.key(), conflict.message());
-            transactions.write(tx -> ConflictingRequests.record(
-                    tx,
-                    request.key(),
-                    request.paymentId(),
-                    request.all() ? null : request.amount(),
-                    conflict.message()));
+            ConflictingRequests.logAndRecord(transactions, request, conflict);
         }
         if (result instanceof Rejected rejected && rejected.code() == RejectionCode.DAILY_LIMIT_EXCEEDED) {
             LOG.warn("daily_limit_exceeded: refund {} of {} was rejected", request.key(), request.amount());

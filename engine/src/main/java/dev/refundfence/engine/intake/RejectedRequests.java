@@ -275,9 +275,7 @@ public final class RejectedRequests {
      * Idempotent.
      */
     public void recordConflict(ValidRefundRequest request, Conflict conflict) {
-        LOG.warn("operation_key_conflict: refund {} was rejected: {}", request.key(), conflict.message());
-        transactions.write(tx -> ConflictingRequests.record(
-                tx, request.key(), request.paymentId(), request.all() ? null : request.amount(), conflict.message()));
+        ConflictingRequests.logAndRecord(transactions, request, conflict);
     }
 
     private static TransactionResult<Rejected> recordIfConflict(

@@ -7,6 +7,7 @@ import dev.refundfence.engine.books.LockedPayment;
 import dev.refundfence.engine.books.Payment;
 import dev.refundfence.engine.books.PaymentTables;
 import dev.refundfence.engine.db.DatabaseClock;
+import dev.refundfence.engine.db.Inserts;
 import dev.refundfence.engine.db.Tx;
 import dev.refundfence.engine.intake.rules.SingleOperatorAllowance;
 import dev.refundfence.engine.schema.tables.records.ActsAloneRecord;
@@ -115,8 +116,7 @@ public record SingleOperatorLimits(Map<String, Long> perPayment, Map<String, Lon
                 .set(DAILY_TOTALS_ALONE.CURRENCY, payment.getCurrency())
                 .set(DAILY_TOTALS_ALONE.UTC_DAY, dayOf(now))
                 .set(DAILY_TOTALS_ALONE.TOTAL_MINOR, 0L);
-        // Plain SQL, because MariaDB rejects what jOOQ generates for MySQL.
-        tx.execute("{0} ON DUPLICATE KEY UPDATE total_minor = total_minor", insert);
+        Inserts.orUpdate(tx, insert, DAILY_TOTALS_ALONE.TOTAL_MINOR, DAILY_TOTALS_ALONE.TOTAL_MINOR);
     }
 
     private static Instant dayOf(Instant time) {

@@ -3,7 +3,6 @@ package dev.refundfence.engine.refund;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 import static dev.refundfence.engine.schema.Tables.REFUND_TRANSITIONS;
 
-import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.core.Truncate;
 import dev.refundfence.engine.books.LockedPayment;
 import dev.refundfence.engine.books.PaymentChange;
@@ -199,8 +198,7 @@ public final class Transitions {
                     tx, transition.event(), new Refund(row), payment.secondId(), historyRow.getRefundableMinor());
             if (from != null && from != transition.to()) {
                 Duration sinceAccepted = Duration.between(row.getCreatedAt(), row.getUpdatedAt());
-                tx.reportAfterCommit(new MetricEvent.StateChanged(
-                        transition.to(), LowerCaseEnum.wordOrNull(row.getReviewReason()), sinceAccepted));
+                tx.reportAfterCommit(new MetricEvent.StateChanged(transition.to(), sinceAccepted));
             }
         }
     }

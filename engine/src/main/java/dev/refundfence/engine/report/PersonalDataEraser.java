@@ -1,5 +1,6 @@
 package dev.refundfence.engine.report;
 
+import static dev.refundfence.engine.books.PaymentTables.isPayment;
 import static dev.refundfence.engine.schema.Tables.BATCHES;
 import static dev.refundfence.engine.schema.Tables.BATCH_LINES;
 import static dev.refundfence.engine.schema.Tables.BATCH_VERDICTS;
@@ -61,21 +62,21 @@ public final class PersonalDataEraser {
             // The payment has an open refund, since only open refunds reserve an amount.
             PAYMENTS.RESERVED_MINOR.gt(0L),
             PAYMENTS.DISPUTE_OPEN.isTrue(),
-            exists(List.of(CASES), paymentMatches(CASES.CALLER, CASES.PAYMENT_ID), CASES.ACCEPTED.isFalse()),
+            exists(List.of(CASES), isPayment(CASES.CALLER, CASES.PAYMENT_ID), CASES.ACCEPTED.isFalse()),
             exists(
                     List.of(REFUND.forceIndex("ix_refund_jobs_payment")),
-                    paymentMatches(REFUND.CALLER, REFUND.PAYMENT_ID),
+                    isPayment(REFUND.CALLER, REFUND.PAYMENT_ID),
                     REFUND.SUMMED.eq(false),
                     REFUND.WAITS_FOR.in(WaitsFor.followUps())),
             // An operator's proposed decision that awaits a second operator. One made before the refund's latest
             // attempt is ignored, because it can never be approved.
             exists(
                     List.of(PROPOSAL.leftJoin(REFUND).on(REFUND.ID.eq(PROPOSAL.JOB_ID))),
-                    paymentMatches(PROPOSAL.CALLER, PROPOSAL.PAYMENT_ID),
+                    isPayment(PROPOSAL.CALLER, PROPOSAL.PAYMENT_ID),
                     PROPOSAL.STATUS.eq(ProposalStatus.WAITING),
                     PROPOSAL.ATTEMPT.isNotDistinctFrom(REFUND.ATTEMPT)));
 
-    private static final Condition JOIN_REFUND_TO_PAYMENT = paymentMatches(REFUND_JOBS.CALLER, REFUND_JOBS.PAYMENT_ID);
+    private static final Condition JOIN_REFUND_TO_PAYMENT = isPayment(REFUND_JOBS.CALLER, REFUND_JOBS.PAYMENT_ID);
 
     private static final Condition JOIN_LINE_TO_BATCH = DSL.and(
             BATCHES.ID.eq(BATCH_VERDICTS.BATCH_ID),
@@ -100,14 +101,14 @@ public final class PersonalDataEraser {
                                     OBSERVATION_MATCHES.OBSERVATION_ID.eq(PROVIDER_OBSERVATIONS.ID)),
                             link(
                                     List.of(OUTFLOWS),
-                                    paymentMatches(OUTFLOWS.CALLER, OUTFLOWS.PAYMENT_ID),
+                                    isPayment(OUTFLOWS.CALLER, OUTFLOWS.PAYMENT_ID),
                                     OUTFLOWS.PROVIDER.eq(PROVIDER_OBSERVATIONS.PROVIDER),
                                     OUTFLOWS.PROVIDER_ACCOUNT.eq(PROVIDER_OBSERVATIONS.PROVIDER_ACCOUNT),
                                     OUTFLOWS.REFERENCE.eq(PROVIDER_OBSERVATIONS.PROVIDER_REFUND_ID)))),
             new ErasableTable(
                     REVIEW_RESOLUTIONS,
                     DSL.falseCondition(),
-                    List.of(link(List.of(), paymentMatches(REVIEW_RESOLUTIONS.CALLER, REVIEW_RESOLUTIONS.PAYMENT_ID)))),
+                    List.of(link(List.of(), isPayment(REVIEW_RESOLUTIONS.CALLER, REVIEW_RESOLUTIONS.PAYMENT_ID)))),
             new ErasableTable(
                     OPERATOR_ACTIONS,
                     DSL.falseCondition(),
@@ -116,7 +117,7 @@ public final class PersonalDataEraser {
                             // reason for the first.
                             link(
                                     List.of(),
-                                    paymentMatches(OPERATOR_ACTIONS.CALLER, OPERATOR_ACTIONS.PAYMENT_ID),
+                                    isPayment(OPERATOR_ACTIONS.CALLER, OPERATOR_ACTIONS.PAYMENT_ID),
                                     OPERATOR_ACTIONS.ACTION.ne(Kind.ERASE_PAYMENT.word())),
                             // A line may have been withdrawn while only the provider's id of its payment was known.
                             link(
@@ -139,7 +140,7 @@ public final class PersonalDataEraser {
                     List.of(
                             link(
                                     List.of(BATCHES, BATCH_VERDICTS),
-                                    paymentMatches(BATCHES.CALLER, BATCH_VERDICTS.PAYMENT_ID),
+                                    isPayment(BATCHES.CALLER, BATCH_VERDICTS.PAYMENT_ID),
                                     JOIN_LINE_TO_BATCH),
                             // The payment may have been registered under another id after the line was checked.
                             link(
@@ -214,7 +215,7 @@ public final class PersonalDataEraser {
     }
 
     private static ErasureResult eraseRegistered(Tx tx, String caller, String paymentId) {
-        Condition isThisPayment = paymentMatches(DSL.val(caller), DSL.val(paymentId));
+        Condition isThisPayment = isPayment(caller, paymentId);
         if (tx.fetchExists(PAYMENTS, isThisPayment, PAYMENT_TEXT_IS_STILL_NEEDED)) {
             return new ErasureResult.InUse();
         }
@@ -399,10 +400,6 @@ public final class PersonalDataEraser {
 
     private static Condition batchLineHasCell(Field<String> text) {
         return DSL.condition("LOCATE(JSON_QUOTE({0}), {1}) > 0", text, BATCH_LINES.CELLS);
-    }
-
-    private static Condition paymentMatches(Field<String> caller, Field<String> paymentId) {
-        return PAYMENTS.CALLER.eq(caller).and(PAYMENTS.PAYMENT_ID.eq(paymentId));
     }
 
     // EXISTS, written as a count so that the server uses the index. For EXISTS it may first read the whole table.

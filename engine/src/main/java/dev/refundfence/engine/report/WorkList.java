@@ -39,8 +39,6 @@ import org.jspecify.annotations.Nullable;
 public record WorkList(Transactions transactions) {
     /** The {@link OpenReview#cause} of a refund that the provider has rejected or queued because the merchant's balance there is too low. */
     public static final String LOW_BALANCE = ReviewReason.INSUFFICIENT_BALANCE.word();
-    /** The same for the balance of the payment's seller. */
-    public static final String SELLER_BALANCE_LOW = ReviewReason.SELLER_BALANCE_LOW.word();
 
     private static final Set<WaitsFor> LISTED_WAIT_REASONS = Set.of(
             WaitsFor.Simple.RETURNED,

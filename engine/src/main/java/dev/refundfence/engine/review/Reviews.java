@@ -1,5 +1,6 @@
 package dev.refundfence.engine.review;
 
+import static dev.refundfence.engine.books.PaymentTables.isPayment;
 import static dev.refundfence.engine.db.Filters.equalIfGiven;
 import static dev.refundfence.engine.schema.Tables.CASES;
 import static dev.refundfence.engine.schema.Tables.PAYMENTS;
@@ -75,7 +76,7 @@ public final class Reviews {
             .isNull()
             .or(Orphans.notExists(
                     REVIEW_RESOLUTIONS,
-                    matchesPaymentKey(REVIEW_RESOLUTIONS.CALLER, REVIEW_RESOLUTIONS.PAYMENT_ID),
+                    isPayment(REVIEW_RESOLUTIONS.CALLER, REVIEW_RESOLUTIONS.PAYMENT_ID),
                     REVIEW_RESOLUTIONS.JOB_ID.isNull(),
                     REVIEW_RESOLUTIONS.STATUS.eq(ProposalStatus.WAITING),
                     REVIEW_RESOLUTIONS.OUTFLOW_ID.eq(CASES.OUTFLOW_ID).or(REVIEW_RESOLUTIONS.CASE_ID.eq(CASES.ID))))
@@ -94,7 +95,7 @@ public final class Reviews {
                     .or(waitingProposalId().isNull())
                     .and(Orphans.notExists(
                             CASES,
-                            matchesPaymentKey(CASES.CALLER, CASES.PAYMENT_ID),
+                            isPayment(CASES.CALLER, CASES.PAYMENT_ID),
                             CASES.JOB_ID.eq(REFUND_JOBS.ID),
                             CASES.ACCEPTED.isFalse())));
 
@@ -222,14 +223,14 @@ public final class Reviews {
                 .from(chosen.straightJoin(REVIEW_RESOLUTIONS.forceIndex("PRIMARY"))
                         .on(REVIEW_RESOLUTIONS.ID.eq(chosen.field(REVIEW_RESOLUTIONS.ID)))
                         .straightJoin(PAYMENTS)
-                        .on(matchesPaymentKey(REVIEW_RESOLUTIONS.CALLER, REVIEW_RESOLUTIONS.PAYMENT_ID))
+                        .on(isPayment(REVIEW_RESOLUTIONS.CALLER, REVIEW_RESOLUTIONS.PAYMENT_ID))
                         .leftJoin(REFUND_JOBS)
                         .on(REFUND_JOBS.ID.eq(REVIEW_RESOLUTIONS.JOB_ID)))
                 .where(REVIEW_RESOLUTIONS.STATUS.eq(ProposalStatus.WAITING), inReview.not(), visible)
                 .and(REVIEW_RESOLUTIONS.ATTEMPT.isNotDistinctFrom(REFUND_JOBS.ATTEMPT))
                 .and(Orphans.notExists(
                         CASES,
-                        matchesPaymentKey(CASES.CALLER, CASES.PAYMENT_ID),
+                        isPayment(CASES.CALLER, CASES.PAYMENT_ID),
                         CASES.ACCEPTED.isFalse(),
                         CASES.JOB_ID.isNotDistinctFrom(REVIEW_RESOLUTIONS.JOB_ID)));
         for (CaseReason reason : CaseReason.values()) {
@@ -237,7 +238,7 @@ public final class Reviews {
                             CASES.REASON.coerce(String.class), CASES.AMOUNT_MINOR, CASES.OPENED_AT, waitingProposalId())
                     .from(CASES.forceIndex(casesIndex)
                             .straightJoin(PAYMENTS)
-                            .on(matchesPaymentKey(CASES.CALLER, CASES.PAYMENT_ID))
+                            .on(isPayment(CASES.CALLER, CASES.PAYMENT_ID))
                             .leftJoin(REFUND_JOBS)
                             .on(REFUND_JOBS.ID.eq(CASES.JOB_ID)))
                     .where(CASES.ACCEPTED.isFalse(), CASES.REASON.eq(reason), inReview.not(), whichCases, visible)
@@ -263,7 +264,7 @@ public final class Reviews {
         return all.unionAll(selectOpenReview(reason, amount, REFUND_JOBS.WAITING_SINCE, proposal)
                         .from(WaitingRefunds.joinRefunds(refunds)
                                 .straightJoin(PAYMENTS)
-                                .on(matchesPaymentKey(REFUND_JOBS.CALLER, REFUND_JOBS.PAYMENT_ID)))
+                                .on(isPayment(REFUND_JOBS.CALLER, REFUND_JOBS.PAYMENT_ID)))
                         .where(inReview.or(REFUND_JOBS.WAITS_FOR.in(otherWaits)), IS_WAIT_LISTED_BY_ITSELF, visible))
                 .asTable("reviews");
     }
@@ -320,7 +321,7 @@ public final class Reviews {
                 tx -> tx.select(REVIEW_RESOLUTIONS.asterisk(), PAYMENTS.PROVIDER, REFUND_JOBS.OPERATION_KEY)
                         .from(REVIEW_RESOLUTIONS)
                         .join(PAYMENTS)
-                        .on(matchesPaymentKey(REVIEW_RESOLUTIONS.CALLER, REVIEW_RESOLUTIONS.PAYMENT_ID))
+                        .on(isPayment(REVIEW_RESOLUTIONS.CALLER, REVIEW_RESOLUTIONS.PAYMENT_ID))
                         .leftJoin(REFUND_JOBS)
                         .on(REFUND_JOBS.ID.eq(REVIEW_RESOLUTIONS.JOB_ID))
                         .where(REVIEW_RESOLUTIONS.ID.in(ids), scope.includes(PAYMENTS.CALLER))
@@ -350,10 +351,6 @@ public final class Reviews {
         return transactions.write(tx -> Orphans.dismiss(tx, ids, operator, reason));
     }
 
-    private static Condition matchesPaymentKey(Field<String> caller, Field<String> paymentId) {
-        return PAYMENTS.CALLER.eq(caller).and(PAYMENTS.PAYMENT_ID.eq(paymentId));
-    }
-
     private static SelectSelectStep<Record> selectOpenReview(
             Field<String> reason, Field<Long> amount, Field<Instant> since, Field<Long> proposal) {
         return DSL.select(List.of(
@@ -377,7 +374,7 @@ public final class Reviews {
     private static Field<Long> waitingProposalId() {
         return DSL.field(DSL.select(DSL.max(REVIEW_RESOLUTIONS.ID))
                 .from(REVIEW_RESOLUTIONS)
-                .where(matchesPaymentKey(REVIEW_RESOLUTIONS.CALLER, REVIEW_RESOLUTIONS.PAYMENT_ID))
+                .where(isPayment(REVIEW_RESOLUTIONS.CALLER, REVIEW_RESOLUTIONS.PAYMENT_ID))
                 .and(REVIEW_RESOLUTIONS.STATUS.eq(ProposalStatus.WAITING))
                 .and(REVIEW_RESOLUTIONS.JOB_ID.isNotDistinctFrom(REFUND_JOBS.ID))
                 .and(REVIEW_RESOLUTIONS.ATTEMPT.isNotDistinctFrom(REFUND_JOBS.ATTEMPT)));

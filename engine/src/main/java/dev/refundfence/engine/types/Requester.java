@@ -15,10 +15,14 @@ public sealed interface Requester {
     String operatorName();
 
     /** Whether this requester's refunds are already approved when they are submitted. */
-    boolean isApproved();
+    default boolean isApproved() {
+        return false;
+    }
 
     /** Whether the inbox has one item for all of this requester's failed refunds, instead of one for each. */
-    boolean listsOwnFailures();
+    default boolean listsOwnFailures() {
+        return this instanceof Batch;
+    }
 
     /** The caller itself. All refunds that a caller requests one by one share this requester. */
     record Shop() implements Requester {
@@ -31,16 +35,6 @@ public sealed interface Requester {
         @Override
         public @Nullable String operatorName() {
             return null;
-        }
-
-        @Override
-        public boolean isApproved() {
-            return false;
-        }
-
-        @Override
-        public boolean listsOwnFailures() {
-            return false;
         }
     }
 
@@ -55,16 +49,6 @@ public sealed interface Requester {
         @Override
         public String operatorName() {
             return name;
-        }
-
-        @Override
-        public boolean isApproved() {
-            return false;
-        }
-
-        @Override
-        public boolean listsOwnFailures() {
-            return false;
         }
     }
 
@@ -84,11 +68,6 @@ public sealed interface Requester {
         @Override
         public @Nullable String operatorName() {
             return uploadedBy;
-        }
-
-        @Override
-        public boolean listsOwnFailures() {
-            return true;
         }
     }
 }

@@ -82,7 +82,6 @@ final class SendFactsReader {
                 history.pauseReason(),
                 new SendFacts.Claim(
                         claim.kind(),
-                        claim.claimedAt(),
                         claim.claimedAt().plus(beginWithin),
                         Objects.requireNonNull(row.leaseUntil()),
                         isSend ? !history.unread().isEmpty() : refund.history().hasUnevaluatedFinalOutcome()),

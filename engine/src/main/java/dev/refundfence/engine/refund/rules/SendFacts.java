@@ -28,8 +28,7 @@ public record SendFacts(
      * @param hasUnreadEvidence whether the provider has reported something about the refund that we have not evaluated yet. For a lookup,
      *     only reports that need no confirmation count
      */
-    public record Claim(
-            NextAction kind, Instant claimedAt, Instant beginBy, Instant leaseUntil, boolean hasUnreadEvidence) {}
+    public record Claim(NextAction kind, Instant beginBy, Instant leaseUntil, boolean hasUnreadEvidence) {}
 
     /**
      * The refund that is about to be sent or looked up.

@@ -159,7 +159,7 @@ class SendRulesTest {
                 NOW,
                 Archetype.WEBHOOK_ONLY.contract(),
                 facts.contains("paused") ? "dispute_lost" : null,
-                new SendFacts.Claim(NextAction.SEND, NOW, NOW, Instant.MAX, false),
+                new SendFacts.Claim(NextAction.SEND, NOW, Instant.MAX, false),
                 new SendFacts.Refund(history, facts.contains("unapproved"), facts.contains("proposal")),
                 payout(facts, read, overruled));
     }
