@@ -66,7 +66,6 @@ public final class NaiveWorkflow {
 
     private NaiveWorkflow() {}
 
-    /** Starts a Temporal worker. With {@code local}, all activities are local. */
     static void startWorker(Steps steps, boolean local) {
         WorkflowClient client = ContenderTemporal.connect(BaselineMain.environmentVariable("TEMPORAL_ADDRESS"));
         WorkerFactory factory = WorkerFactory.newInstance(client);

@@ -41,7 +41,6 @@ final class ApplicationTables implements AutoCloseable {
         return count("refund_transitions WHERE to_state = 'manual_review'");
     }
 
-    /** Whether a send has been waiting for its response for over a second. */
     boolean isWaitingForSlowResponse() {
         return count("refund_attempts WHERE kind = 'send' AND outcome IS NULL AND ended_at IS NULL"
                         + " AND called_at < UTC_TIMESTAMP(6) - INTERVAL 1 SECOND")

@@ -29,7 +29,6 @@ final class DemoOperators {
         proposer = clientFor(stack, stack.operators().second());
     }
 
-    /** Returns a client of the operator API that authenticates as {@code operator}. */
     static RestClient clientFor(Stack stack, StackOperators.Operator operator) {
         return RestClient.builder()
                 .baseUrl(stack.applicationUrl() + "/operator/v1")

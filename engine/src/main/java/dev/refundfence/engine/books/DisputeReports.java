@@ -104,7 +104,6 @@ public final class DisputeReports {
                         stored.getReportedAt()));
     }
 
-    /** Returns the payment IDs that the provider has reported for this dispute. */
     public static List<String> paymentIds(Tx tx, String provider, String account, String disputeId) {
         return tx.selectDistinct(DISPUTE_REPORTS.PROVIDER_PAYMENT_ID)
                 .from(DISPUTE_REPORTS)

@@ -109,7 +109,6 @@ public final class RefundColumns {
                         Objects.requireNonNullElse(job.get(REFUND_JOBS.MOVED_CURRENCY), job.get(REFUND_JOBS.CURRENCY)));
     }
 
-    /** Who requested the refund in this row of {@code refund_jobs}. */
     public static Requester requester(Record job) {
 
         String operator = job.get(REFUND_JOBS.REQUESTED_BY);

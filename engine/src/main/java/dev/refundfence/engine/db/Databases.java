@@ -55,7 +55,7 @@ public final class Databases {
             // Milliseconds; infinite by default. The socket timeout must exceed the lock-wait timeout.
             entry("connectTimeout", "3000"),
             entry("socketTimeout", "15000"),
-            // Parsing each statement only once per connection saves a third of the store's processor time.
+            // Parse each statement only once per connection.
             entry("useServerPrepStmts", "true"),
             entry("cachePrepStmts", "true"),
             entry("prepStmtCacheSize", "96"),

@@ -96,7 +96,6 @@ public final class Tx extends DefaultDSLContext {
         return isFirstLock;
     }
 
-    /** Notes a payment that this transaction has just locked. */
     public void addLockedPayment(PaymentLock payment) {
         lockedPayments.add(payment);
     }

@@ -24,7 +24,6 @@ sealed interface Match {
     /** The report is about an external refund, or about a refund that we do not know yet. */
     record None() implements Match {}
 
-    /** Finds the refund, and locks it. */
     static Match lock(Tx tx, Report report) {
         return switch (report) {
             case Report.CallResponse response -> new Ours(response.refund());

@@ -185,7 +185,6 @@ public final class OrphanMatcher {
                 PROVIDER_OBSERVATIONS.JOB_ID.isNull());
     }
 
-    /** Matches the orphans with this refund ID to {@code refund}. */
     static void matchByProviderRefundId(LockedRefund refund, String providerRefundId) {
         Refund row = refund.row();
         matchAll(

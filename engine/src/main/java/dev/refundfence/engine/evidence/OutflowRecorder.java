@@ -446,7 +446,6 @@ public final class OutflowRecorder {
         return outcome instanceof Failed failed && failed.reviewReason() != null;
     }
 
-    /** Whether the report says that the refund was paid after the time of its proven failure. */
     private static boolean isPaidAfterItsFailure(OutflowsRecord row, ReportedRefund reported) {
         return reported.status() == ReportedRefund.Status.SUCCEEDED
                 && Outflows.toOutflow(row).status().proven() == ReportedRefund.Status.FAILED

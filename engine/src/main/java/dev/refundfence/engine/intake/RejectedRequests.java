@@ -67,7 +67,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class RejectedRequests {
 
-    /** The maximum number of requests recorded for one caller and error code. */
     public static final int MAX_PER_CODE = 500;
 
     /** The maximum number of requests recorded for one caller, error code and payment. */

@@ -81,7 +81,6 @@ record MigrationPlan(DSLContext sql) {
                 migration.getChecksum());
     }
 
-    /** Runs the statements that are not done yet. */
     void run(Consumer<String> progress) {
         boolean isConversion = hasConversion();
         List<Record> steps = sql.fetch("SELECT script, statements_done, table_before FROM migration_plan ORDER BY id");

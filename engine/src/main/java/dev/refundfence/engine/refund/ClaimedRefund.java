@@ -75,7 +75,6 @@ public final class ClaimedRefund {
         close(TransitionCause.COMPLETED, worker, providerRefundId);
     }
 
-    /** Ends the claim with a failure. */
     public void fail(String worker, String code) {
         refund.setFailureCode(code);
         close(TransitionCause.FAILED, worker, code);

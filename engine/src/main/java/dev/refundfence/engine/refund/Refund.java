@@ -45,7 +45,7 @@ public final class Refund implements OwnRefund {
         row = new Copy(source);
     }
 
-    // jOOQ's public ways to copy a record search for each column, which takes a twentieth of a refund's CPU time.
+    // jOOQ's public ways to copy a record search for each column, which is slow.
     @SuppressWarnings("serial") // Never serialized.
     private static final class Copy extends RefundJobsRecord {
         Copy(RefundJobsRecord source) {
@@ -88,7 +88,6 @@ public final class Refund implements OwnRefund {
         return row.getProviderAccount();
     }
 
-    /** The idempotency key that is sent to the provider. */
     public String providerKey() {
         return row.getProviderKey();
     }

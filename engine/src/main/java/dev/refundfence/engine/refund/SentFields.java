@@ -63,7 +63,6 @@ public final class SentFields {
                         JSON.writeValueAsString(List.of(row.getCaller(), row.getOperationKey(), sent, providerFields)));
     }
 
-    /** Reads the column {@code provider_fields}. */
     public static Map<String, Object> providerFields(String operationKey, @Nullable String json) {
         try {
             return json == null ? Map.of() : ProviderFields.copyOf(PROVIDER_FIELDS.readValue(json));
@@ -73,7 +72,6 @@ public final class SentFields {
         }
     }
 
-    /** Reads the column {@code metadata}. */
     public static Map<String, String> metadata(String operationKey, @Nullable String json) {
         try {
             return json == null ? Map.of() : METADATA.readValue(json);

@@ -81,7 +81,6 @@ public record RefundDetails(
             return new RefundKey(new Caller(caller), new OperationKey(operationKey));
         }
 
-        /** The amount that is recorded as paid, or else the requested amount. */
         public Money paidOrRequested() {
             return new Money(
                     Objects.requireNonNullElse(movedMinor, amountMinor),

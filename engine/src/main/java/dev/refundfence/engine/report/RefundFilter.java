@@ -39,7 +39,6 @@ public record RefundFilter(
         public static final Ids ANY = new Ids(null, null, null, null);
     }
 
-    /** Selects everything of one period. */
     public static RefundFilter ofPeriod(@Nullable Instant from, @Nullable Instant until) {
         return new RefundFilter(null, Set.of(), null, null, null, from, until, Ids.ANY);
     }

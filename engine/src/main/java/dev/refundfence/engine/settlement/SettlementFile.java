@@ -57,7 +57,6 @@ public record SettlementFile(
             @Nullable String ignoredWarning,
             @Nullable String skippedRows) {}
 
-    /** Whether the file's lines are being stored. */
     public boolean beingStored() {
         return state == State.STORING;
     }

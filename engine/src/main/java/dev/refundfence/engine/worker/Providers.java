@@ -47,7 +47,6 @@ public final class Providers implements ProviderDirectory {
         return byName.get(name);
     }
 
-    /** Whether any configured provider supports payments on a seller's account. */
     public boolean anySupportsSellers() {
         return byName.values().stream().anyMatch(ProviderGateway::supportsSellers);
     }

@@ -368,7 +368,7 @@ public record ProviderContract(
     }
 
     /**
-     * How many HTTP requests a send takes, with the read of its payment, if that payment has earlier refunds. We measured five at Stripe,
+     * How many HTTP requests a send takes, with the read of its payment, if that payment has earlier refunds. That is five at Stripe,
      * and three at a provider that only lists refunds, such as our ledger.
      */
     public int requestsPerSendWithEarlierRefunds() {

@@ -38,7 +38,6 @@ import org.jspecify.annotations.Nullable;
  */
 public abstract class FakeProvider extends ProviderRecords implements AutoCloseable {
 
-    /** The providers that have a fake. */
     public static final List<String> PROVIDERS = List.of("stripe", "adyen", "paypal", "mollie");
 
     /** What goes wrong with one request for a refund. */

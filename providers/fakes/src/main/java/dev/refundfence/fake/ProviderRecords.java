@@ -62,7 +62,6 @@ public abstract class ProviderRecords {
         this.statusNames = statusNames;
     }
 
-    /** A payment id in the provider's form. */
     public abstract String paymentId(long number);
 
     abstract String refundId(int number);

@@ -116,7 +116,6 @@ public final class DeskSessions implements SessionRepository<Session>, HttpSessi
         new MySqlJdbcIndexedSessionRepositoryCustomizer().customize(jdbc);
     }
 
-    /** Serializes and encrypts a value with the sessions' key. */
     public byte[] encrypt(Object value) {
         return cipher.encrypt(SERIALIZER.convert(value));
     }

@@ -61,9 +61,9 @@ public class LoginController {
 
     private static @Nullable Notice noticeFor(String why) {
         return switch (why) {
-            case "ended" -> new Notice(true, message("login.ended"));
+            case "ended" -> new Notice(Notice.Kind.SUCCESS, message("login.ended"));
             case "unsaved" -> Notice.rejection(message("login.unsaved"));
-            case "out" -> new Notice(true, message("login.out"));
+            case "out" -> new Notice(Notice.Kind.SUCCESS, message("login.out"));
             case "wrong" -> Notice.rejection(message("login.wrong"));
             case "too_many" -> Notice.rejection(message("login.too_many"));
             default -> null;

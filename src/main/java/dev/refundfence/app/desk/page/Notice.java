@@ -30,16 +30,12 @@ public record Notice(Kind kind, List<Message> parts) implements Serializable {
         this(kind, List.of(Message.of(text)));
     }
 
-    public Notice(boolean success, String text) {
-        this(success ? Kind.SUCCESS : Kind.REJECTION, text);
-    }
-
     public boolean success() {
         return kind == Kind.SUCCESS;
     }
 
     public static void flashSuccess(RedirectAttributes redirect, String text) {
-        redirect.addFlashAttribute(ATTRIBUTE, new Notice(true, text));
+        redirect.addFlashAttribute(ATTRIBUTE, new Notice(Kind.SUCCESS, text));
     }
 
     public static void flashRejection(RedirectAttributes redirect, String text) {
@@ -65,6 +61,6 @@ public record Notice(Kind kind, List<Message> parts) implements Serializable {
     }
 
     public static Notice rejection(String text) {
-        return new Notice(false, text);
+        return new Notice(Kind.REJECTION, text);
     }
 }

@@ -459,7 +459,6 @@ public sealed class PaymentBooks permits CompleteBooks {
                 && cases().isEmpty();
     }
 
-    /** Whether the outflow belongs to a refund that we have sent. */
     public boolean isOfSentRefund(Outflow outflow) {
         Refund refund = refunds.get(outflow.paysRefundId());
         return refund != null && refund.sent();

@@ -124,7 +124,6 @@ public record DecisionFacts(
                 : books.entry(payout);
     }
 
-    /** The money that is external to the refund's requester. */
     public DuplicateRule.ExternalMoney externalMoney() {
         return books.duplicateRule().externalTo(refund());
     }

@@ -16,7 +16,7 @@ final class AdyenAmounts {
 
     private AdyenAmounts() {}
 
-    /** Throws {@link IllegalArgumentException} if Adyen does not support the amount the amount. */
+    /** Throws {@link IllegalArgumentException} if Adyen does not support the amount. */
     static long toWire(Money amount) {
         try {
             return BigDecimal.valueOf(amount.minor(), Money.decimals(amount.currency()))

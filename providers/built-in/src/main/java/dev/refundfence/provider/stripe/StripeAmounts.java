@@ -18,7 +18,7 @@ final class StripeAmounts {
 
     private StripeAmounts() {}
 
-    /** The amount in Stripe's unit. Throws {@link IllegalArgumentException} if Stripe does not support the amount it. */
+    /** The amount in Stripe's unit. Throws {@link IllegalArgumentException} if Stripe does not support the amount. */
     static long toWire(Money amount) {
         try {
             return BigDecimal.valueOf(amount.minor(), Money.decimals(amount.currency()))

@@ -266,7 +266,6 @@ final class StripeResponses {
         return new Unknown("http_" + response.status() + (code.isEmpty() ? "" : "_" + Truncate.code(code)));
     }
 
-    /** Decides which Stripe errors decline a refund, and with what code. */
     private static final class StripeDeclines {
         private static final Set<String> REJECTING_TYPES = Set.of("invalid_request_error", "card_error");
 
