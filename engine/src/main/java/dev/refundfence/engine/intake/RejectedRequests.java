@@ -67,7 +67,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class RejectedRequests {
 
-    /** The maximum number of requests recorded for one caller and error code. */
     public static final int MAX_PER_CODE = 500;
 
     /** The maximum number of requests recorded for one caller, error code and payment. */
@@ -275,9 +274,7 @@ public final class RejectedRequests {
      * Idempotent.
      */
     public void recordConflict(ValidRefundRequest request, Conflict conflict) {
-        LOG.warn("operation_key_conflict: refund {} was rejected: {}", request.key(), conflict.message());
-        transactions.write(tx -> ConflictingRequests.record(
-                tx, request.key(), request.paymentId(), request.all() ? null : request.amount(), conflict.message()));
+        ConflictingRequests.logAndRecord(transactions, request, conflict);
     }
 
     private static TransactionResult<Rejected> recordIfConflict(
