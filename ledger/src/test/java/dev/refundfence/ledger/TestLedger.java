@@ -27,7 +27,7 @@ public final class TestLedger implements Addressed, AutoCloseable {
     public static final String SECRET = "the secret of all callers in tests";
 
     // More than any ledger has callers in tests. Spring's time to bind callers grows with the square of their number.
-    private static final int CALLERS = 120;
+    private static final int CALLERS = 60;
 
     private static final AtomicLong UNCONFIGURED = new AtomicLong();
 

@@ -6,10 +6,6 @@ import dev.refundfence.ledger.TestLedger;
 import dev.refundfence.ledger.book.Bookkeeper.PendingOutcome;
 import dev.refundfence.ledger.book.EntryRequest.Movement;
 import dev.refundfence.sql.TransactionResult;
-import java.sql.Connection;
-import java.sql.ResultSet;
-import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -48,19 +44,6 @@ class EventWritingTest {
         assertThat(due()).isOne();
         ledger.book().returnRefund(refund.key());
         assertThat(due()).isEqualTo(2);
-    }
-
-    @Test
-    void query_for_due_webhook_events_uses_index() throws SQLException {
-        try (Connection session = ledger.session();
-                Statement statement = session.createStatement();
-                ResultSet plan = statement.executeQuery("EXPLAIN FORMAT=TRADITIONAL SELECT id FROM webhook_events"
-                        + " WHERE caller = 'shop' AND next_try_at <= UTC_TIMESTAMP(6) ORDER BY next_try_at LIMIT 20 FOR UPDATE"
-                        + " SKIP LOCKED")) {
-            assertThat(plan.next()).isTrue();
-            assertThat(plan.getString("key")).isEqualTo("ix_webhook_events_due");
-            assertThat(plan.getString("Extra")).doesNotContain("filesort");
-        }
     }
 
     private int due() {

@@ -4,34 +4,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.ledger.TestLedger;
 import dev.refundfence.ledger.book.LedgerAudit.Difference;
-import dev.refundfence.services.DatabaseServer;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** Uses its own ledger, because it corrupts rows that other tests would audit. */
+/** Each test corrupts only the rows of its own caller. */
 @Tag("service")
 class LedgerAuditTest {
 
-    private static TestLedger ledger;
-
-    @BeforeAll
-    static void start() {
-        ledger = TestLedger.start(DatabaseServer.shared().freshSchema());
-    }
-
-    @AfterAll
-    static void stop() {
-        ledger.close();
-    }
-
+    private final TestLedger ledger = TestLedger.shared();
     private final Shop shop = Shop.with(ledger, 1000);
 
-    private void bookSampleEntries() {
+    @BeforeEach
+    void bookSampleEntries() {
+        shop.open("other", "TWD", 0);
         shop.book(shop.debit("pay-1", 500));
         shop.book(shop.debit("pay-2", 5000));
         shop.book(shop.refund("refund-1", "pay-1", 200));
@@ -43,91 +35,40 @@ class LedgerAuditTest {
         shop.bookPending("refund-5", "pay-5", 20);
         shop.book(shop.refund("refund-6", "pay-5", 10));
         shop.returnRefund("refund-6");
+        shop.assertConsistent();
     }
 
-    @Test
-    void audit_finds_no_differences_in_consistent_ledger() {
-        bookSampleEntries();
-        assertThat(ledger.audit().findDifferences()).noneMatch(this::isMine);
-    }
-
-    @Test
-    void detects_tampered_balance() throws SQLException {
-        damage("UPDATE wallets SET balance_minor = balance_minor + 1");
-        assertFound(
-                "balance_minor of a wallet: " + shop.caller() + "/wallet is stored as 661, but the entries give 660");
-    }
-
-    @Test
-    void detects_tampered_refunded_total() throws SQLException {
-        damage("UPDATE wallet_tx SET refunded_minor = 199 WHERE tx_id = 'pay-1'");
-        assertFound(
-                "refunded_minor of a debit: " + shop.caller() + "/pay-1 is stored as 199, but the entries give 200");
-    }
-
-    @Test
-    void detects_tampered_total_of_pending_refunds() throws SQLException {
-        damage("UPDATE wallet_tx SET pending_minor = 19 WHERE tx_id = 'pay-5'");
-        assertFound("pending_minor of a debit: " + shop.caller() + "/pay-5 is stored as 19, but the entries give 20");
-    }
-
-    @Test
-    void detects_a_settled_debit_that_is_not_marked_as_settled() throws SQLException {
-        damage("UPDATE wallet_tx SET settled_at = NULL WHERE tx_id = 'pay-4'");
-        assertFound("settlements of a debit: " + shop.caller() + "/pay-4 is stored as 0, but the entries give 1");
-    }
-
-    @Test
-    void detects_debit_marked_settled_without_settlement_entry() throws SQLException {
-        damage("DELETE FROM wallet_tx WHERE tx_id = 'settle-4'");
-        assertFound("settlements of a debit: " + shop.caller() + "/pay-4 is stored as 1, but the entries give 0");
-    }
-
-    @Test
-    void detects_a_settlement_recorded_in_a_different_wallet_than_its_debit() throws SQLException {
-        shop.open("other", "TWD", 0);
-        damage("UPDATE wallet_tx SET account_id = 'other' WHERE tx_id = 'settle-4'");
-        assertFound("ref_tx of an entry: " + shop.caller()
-                + "/settle-4 is stored as pay-4, but the entries give no such debit of the" + " same wallet");
-    }
-
-    @Test
-    void detects_refund_with_missing_debit() throws SQLException {
-        damage("DELETE FROM wallet_tx WHERE tx_id = 'pay-3'");
-        assertFound("ref_tx of an entry: " + shop.caller()
-                + "/refund-3 is stored as pay-3, but the entries give no such debit of the" + " same wallet");
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            UPDATE wallets SET balance_minor = 661    | account_id = 'wallet' | balance_minor of a wallet | wallet   | 661   | 660
+            UPDATE wallet_tx SET refunded_minor = 199 | tx_id = 'pay-1'       | refunded_minor of a debit | pay-1    | 199   | 200
+            UPDATE wallet_tx SET pending_minor = 19   | tx_id = 'pay-5'       | pending_minor of a debit  | pay-5    | 19    | 20
+            UPDATE wallet_tx SET settled_at = NULL    | tx_id = 'pay-4'       | settlements of a debit    | pay-4    | 0     | 1
+            DELETE FROM wallet_tx                     | tx_id = 'settle-4'    | settlements of a debit    | pay-4    | 1     | 0
+            UPDATE wallet_tx SET account_id = 'other' | tx_id = 'settle-4'    | ref_tx of an entry        | settle-4 | pay-4 | no such debit of the same wallet
+            DELETE FROM wallet_tx                     | tx_id = 'pay-3'       | ref_tx of an entry        | refund-3 | pay-3 | no such debit of the same wallet
+            """)
+    void reports_exactly_the_corrupted_value(
+            String change, String row, String what, String id, String stored, String recomputed) throws SQLException {
+        assertThat(differencesAfter(change, row))
+                .containsExactly(new Difference(what, shop.caller() + "/" + id, stored, recomputed));
     }
 
     @Test
     void detects_entry_with_missing_wallet() throws SQLException {
-        damage("DELETE FROM wallets");
-        assertThat(ledger.audit().findDifferences().stream()
-                        .filter(this::isMine)
-                        .map(Difference::whatDiffers))
+        assertThat(differencesAfter("DELETE FROM wallets", "account_id = 'wallet'"))
+                .map(Difference::whatDiffers)
                 .contains("account_id of an entry");
     }
 
-    private void damage(String sql) throws SQLException {
-        bookSampleEntries();
-        damageAll(sql + (sql.contains("WHERE") ? " AND" : " WHERE") + " caller = '" + shop.caller() + "'");
-    }
-
-    private static void damageAll(String sql) throws SQLException {
+    private List<Difference> differencesAfter(String change, String row) throws SQLException {
         try (Connection session = ledger.session();
                 Statement statement = session.createStatement()) {
-            statement.execute(sql);
+            statement.execute(change + " WHERE " + row + " AND caller = '" + shop.caller() + "'");
             session.commit();
         }
-    }
-
-    private void assertFound(String difference) {
-        assertThat(ledger.audit().findDifferences().stream()
-                        .filter(this::isMine)
-                        .map(Difference::toString))
-                .containsExactly(difference);
-    }
-
-    private boolean isMine(Difference difference) {
-        return difference.identity().startsWith(shop.caller() + "/");
+        return ledger.audit().findDifferences().stream()
+                .filter(difference -> difference.identity().startsWith(shop.caller() + "/"))
+                .toList();
     }
 }

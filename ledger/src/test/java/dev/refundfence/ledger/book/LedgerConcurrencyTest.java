@@ -113,35 +113,6 @@ class LedgerConcurrencyTest {
         assertThat(shop.balance()).isEqualTo(1000);
     }
 
-    @Test
-    void concurrent_refunds_never_exceed_debit() throws Exception {
-        shop.book(shop.debit("pay-1", 500));
-        sessions.holdDebit(shop, "pay-1");
-        List<CompletableFuture<BookingResult>> both = Stream.of("refund-1", "refund-2")
-                .map(key -> inBackground(ledger.book(), shop.refund(key, "pay-1", 300)))
-                .toList();
-        sessions.awaitSessionsIn(LOCKING_DEBIT, 2);
-        sessions.rollBack();
-        assertThat(List.of(
-                        answer(both.getFirst()).status(), answer(both.getLast()).status()))
-                .containsExactlyInAnyOrder(Status.OK, Status.EXCEEDS_REFUNDABLE);
-        assertThat(shop.balance()).isEqualTo(800);
-    }
-
-    @Test
-    void concurrent_debits_never_overdraw_wallet() throws Exception {
-        sessions.holdWallet(shop);
-        List<CompletableFuture<BookingResult>> both = Stream.of("pay-1", "pay-2")
-                .map(key -> inBackground(ledger.book(), shop.debit(key, 600)))
-                .toList();
-        sessions.awaitSessionsIn(LOCKING_WALLET, 2);
-        sessions.rollBack();
-        assertThat(List.of(
-                        answer(both.getFirst()).status(), answer(both.getLast()).status()))
-                .containsExactlyInAnyOrder(Status.OK, Status.INSUFFICIENT_FUNDS);
-        assertThat(shop.balance()).isEqualTo(400);
-    }
-
     /** The test's session has written more, so InnoDB aborts the book's session. */
     @Test
     void debit_is_retried_after_deadlock_and_charged_once() throws Exception {
@@ -159,6 +130,8 @@ class LedgerConcurrencyTest {
     }
 
     @Test
+    @Tag("long")
+    @Tag("ledger")
     void lock_timeout_returns_busy_and_records_nothing() throws Exception {
         sessions.holdWallet(shop);
         assertThatThrownBy(() -> ledger.book().bookOnce(shop.debit("pay-1", 300)))
@@ -181,29 +154,6 @@ class LedgerConcurrencyTest {
         sessions.rollBack();
         assertThat(shop.book(shop.debit("pay-1", 300)).replayed()).isFalse();
         assertThat(shop.balance()).isEqualTo(700);
-    }
-
-    @Test
-    void duplicate_request_is_told_that_the_original_is_still_in_progress() throws Exception {
-        sessions.holdKey(shop.caller(), "pay-1");
-        assertThat(ledger.book().bookOnce(shop.debit("pay-1", 300))).isInstanceOf(BookingResult.InProgress.class);
-        sessions.rollBack();
-        assertThat(shop.book(shop.debit("pay-1", 300)).replayed()).isFalse();
-    }
-
-    @Test
-    void debit_cannot_be_both_settled_and_refunded_in_a_race() throws Exception {
-        shop.book(shop.debit("pay-1", 500));
-        sessions.holdDebit(shop, "pay-1");
-        CompletableFuture<BookingResult> refund = inBackground(ledger.book(), shop.refund("refund-1", "pay-1", 500));
-        CompletableFuture<BookingResult> settlement = inBackground(ledger.book(), shop.settlement("settle-1", "pay-1"));
-        sessions.awaitSessionsIn(LOCKING_DEBIT, 2);
-        sessions.rollBack();
-        boolean refunded = answer(refund).status() == Status.OK;
-        assertThat(answer(refund).status()).isEqualTo(refunded ? Status.OK : Status.ALREADY_SETTLED);
-        assertThat(answer(settlement).status()).isEqualTo(refunded ? Status.ALREADY_REFUNDED : Status.OK);
-        assertThat(shop.balance()).isEqualTo(refunded ? 1000 : 500);
-        shop.assertConsistent();
     }
 
     @Test

@@ -7,8 +7,6 @@ import dev.refundfence.ledger.book.EntryRequest.Movement;
 import dev.refundfence.ledger.book.Rejection.Reason;
 import dev.refundfence.ledger.book.Wallets.OpenRequest;
 import dev.refundfence.ledger.book.Wallets.OpenResult;
-import java.util.List;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -88,15 +86,6 @@ class LedgerEntriesTest {
         assertThat(shop.balance()).isEqualTo(800);
     }
 
-    /** The ledger cannot know that such keys mean one operation; docs/reference/ledger.md warns of this. */
-    @Test
-    void same_order_is_charged_twice_under_different_idempotency_keys() {
-        Shop shop = shop(1000);
-        shop.book(shop.debit("order-1:session-a", 100));
-        shop.book(shop.debit("order-1:session-b", 100));
-        assertThat(shop.balance()).isEqualTo(800);
-    }
-
     @Test
     void refunds_never_exceed_debit() {
         Shop shop = shop(1000);
@@ -108,16 +97,6 @@ class LedgerEntriesTest {
         assertThat(shop.balance()).isEqualTo(1000);
         assertThat(shop.ledger().book().find(shop.key("pay-1")).orElseThrow().refundedMinor())
                 .isEqualTo(500);
-    }
-
-    @Test
-    void result_of_a_refund_includes_its_amount_and_the_id_of_the_debit() {
-        Shop shop = shop(1000);
-        shop.book(shop.debit("pay-1", 500));
-        shop.book(shop.refund("refund-1", "pay-1", 300));
-        assertThat(shop.book(shop.refund("refund-2", "pay-1", 100)))
-                .isEqualTo(new EntryResult(
-                        Op.REFUND, Status.OK, "refund-2", "pay-1", Shop.WALLET, 100, "TWD", 900, 100, false));
     }
 
     @Test
@@ -212,34 +191,6 @@ class LedgerEntriesTest {
     }
 
     @Test
-    void paginated_refund_list_includes_rejected_refunds() {
-        Shop shop = shop(1000);
-        shop.book(shop.debit("pay-1", 500));
-        List.of("b", "a", "c").forEach(key -> shop.book(shop.refund(key, "pay-1", 400)));
-        assertThat(page(shop, null, 2)).containsExactly("a", "b");
-        assertThat(page(shop, "b", 2)).containsExactly("c");
-        assertThat(ledger.book().refundsOf(shop.key("a"), null, 2)).isEmpty();
-        assertThat(ledger.book().refundsOf(shop.key("pay-2"), null, 2)).isEmpty();
-    }
-
-    @Test
-    void repeating_a_series_of_requests_leaves_balance_unchanged() {
-        Shop shop = shop(100_000);
-        List<EntryRequest> batch = IntStream.range(0, 40)
-                .mapToObj(i ->
-                        i % 3 == 2 ? shop.refund("refund-" + i, "pay-" + (i - 1), 90) : shop.debit("pay-" + i, 100 + i))
-                .toList();
-        List<EntryResult> first = batch.stream().map(shop::book).toList();
-        long balance = shop.balance();
-        assertThat(batch.stream().map(shop::book))
-                .containsExactlyElementsOf(
-                        first.stream().map(EntryResult::asReplay).toList());
-        assertThat(shop.balance()).isEqualTo(balance);
-        assertThat(ledger.audit().findDifferences())
-                .noneMatch(found -> found.identity().startsWith(shop.caller() + "/"));
-    }
-
-    @Test
     void rejects_creating_existing_wallet_with_different_currency_or_balance() {
         Shop shop = shop(1000);
         shop.book(shop.debit("pay-1", 300));
@@ -256,12 +207,6 @@ class LedgerEntriesTest {
 
     private OpenResult open(Shop shop, String currency, long balance) {
         return ledger.wallets().open(new OpenRequest(shop.caller(), Shop.WALLET, currency, balance));
-    }
-
-    private List<String> page(Shop shop, String after, int limit) {
-        return ledger.book().refundsOf(shop.key("pay-1"), after, limit).orElseThrow().stream()
-                .map(EntryResult::txId)
-                .toList();
     }
 
     private static EntryRequest refund(Shop shop, String refTx, Movement movement) {

@@ -31,7 +31,7 @@ public final class Sessions implements AutoCloseable {
     }
 
     /** Runs a statement in the session that holds locks. */
-    public void hold(String sql) throws SQLException {
+    private void hold(String sql) throws SQLException {
         try (Statement statement = holder.createStatement()) {
             statement.execute(sql);
         }
@@ -46,7 +46,7 @@ public final class Sessions implements AutoCloseable {
     }
 
     /** Acts as a request that has inserted its key and not yet committed. */
-    void holdKey(String caller, String txId) throws SQLException {
+    public void holdKey(String caller, String txId) throws SQLException {
         hold("INSERT INTO wallet_tx (caller, tx_id, op, account_id, amount_minor, currency, request_hash, status)"
                 + " VALUES ('" + caller + "', '" + txId + "', 'DEBIT', 'wallet', 300, 'TWD', 'x', 'PENDING')");
     }

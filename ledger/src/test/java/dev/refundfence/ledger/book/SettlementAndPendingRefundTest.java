@@ -19,8 +19,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Settlements, pending refunds and returned refunds. */
 @Tag("service")
-@Tag("slow")
-@Tag("mariadb")
 class SettlementAndPendingRefundTest {
 
     private final TestLedger ledger = TestLedger.shared();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.http.RequestReader;
 import dev.refundfence.ledger.TestLedger;
+import dev.refundfence.ledger.book.Sessions;
 import dev.refundfence.ledger.http.LedgerClient.Response;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -46,21 +47,22 @@ class LedgerHttpTest {
     }
 
     @Test
-    void repeating_a_debit_with_insufficient_funds_returns_the_same_result() {
-        assertThat(caller.debit("pay-1", 5000).text("status")).isEqualTo("INSUFFICIENT_FUNDS");
-        Response again = caller.debit("pay-1", 5000);
-        assertThat(again.status()).isEqualTo(200);
-        assertThat(again.text("status")).isEqualTo("INSUFFICIENT_FUNDS");
-        assertThat(again.body().path("replayed").asBoolean()).isTrue();
-        assertThat(caller.refund("refund-1", "pay-1", 1).text("status")).isEqualTo("NOTHING_TO_REFUND");
+    void settled_debit_cannot_be_refunded() {
+        caller.debit("pay-1", 100);
+        assertThat(caller.settle("settle-1", "pay-1").text("status")).isEqualTo("OK");
+        assertThat(caller.refund("refund-1", "pay-1", 100).text("status")).isEqualTo("ALREADY_SETTLED");
     }
 
     @Test
-    void refund_arriving_before_debit_cancels_debit() {
-        Response refund = caller.refund("refund-1", "pay-1", 300);
-        assertThat(refund.text("status")).isEqualTo("OK");
-        assertThat(refund.number("refunded_minor")).isZero();
-        assertThat(caller.debit("pay-1", 300).text("status")).isEqualTo("CANCELLED");
+    void duplicate_request_gets_retryable_error_while_first_is_in_progress() throws Exception {
+        try (Sessions sessions = new Sessions(ledger)) {
+            sessions.holdKey(caller.caller(), "pay-1");
+            Response response = caller.debit("pay-1", 100);
+            assertThat(response.status()).isEqualTo(409);
+            assertThat(response.code()).isEqualTo("request_in_progress");
+        }
+        assertThat(caller.debit("pay-1", 100).text("replayed")).isEqualTo("false");
+        assertThat(caller.balance("w")).isEqualTo(900);
     }
 
     @Test

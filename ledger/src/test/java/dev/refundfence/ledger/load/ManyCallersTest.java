@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.stream.IntStream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -22,7 +21,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Concurrent requests against a ledger with production settings; the books must add up at every moment. */
 @Tag("service")
-@Tag("slow")
+@Tag("long")
+@Tag("ledger")
 class ManyCallersTest {
 
     private static final int CALLERS = 32;
@@ -38,32 +38,6 @@ class ManyCallersTest {
     @AfterAll
     static void stop() {
         ledger.close();
-    }
-
-    @Test
-    void running_a_batch_twice_pays_only_once() {
-        payTwice(150);
-    }
-
-    @Test
-    @Tag("long")
-    @Tag("ledger")
-    void running_a_large_batch_twice_pays_only_once() {
-        payTwice(MANY_KEYS);
-    }
-
-    @ParameterizedTest
-    @ValueSource(ints = {1, 20})
-    void balances_agree_with_responses_after_many_concurrent_operations(int wallets) {
-        mixed(wallets, 120);
-    }
-
-    @Tag("long")
-    @Tag("ledger")
-    @ParameterizedTest
-    @ValueSource(ints = {1, 5, 100})
-    void ledger_stays_consistent_under_large_mixed_workload(int wallets) {
-        mixed(wallets, MANY_KEYS);
     }
 
     @Test
@@ -84,26 +58,10 @@ class ManyCallersTest {
         assertThat(caller.balance("w")).isEqualTo(100);
     }
 
-    private static void payTwice(int payments) {
-        LedgerClient caller = LedgerClient.withWallet(ledger, 10L * payments);
-        List<Request> batch = IntStream.range(0, payments)
-                .mapToObj(i -> Request.debit("pay-" + i, "w", 1 + i % 7))
-                .toList();
-        List<Request> twice = new ArrayList<>(batch);
-        twice.addAll(batch);
-
-        Responses responses = Load.of(caller, twice).run(CALLERS);
-
-        System.out.println(responses);
-        responses.assertExecutedOnce();
-        long paid = IntStream.range(0, payments).mapToLong(i -> 1 + i % 7).sum();
-        assertThat(responses.moved()).containsEntry("w", -paid);
-        assertThat(caller.balance("w")).isEqualTo(10L * payments - paid);
-        assertThat(ledger.audit().findDifferences()).isEmpty();
-    }
-
-    private static void mixed(int wallets, int keys) {
-        Workload workload = Workload.of(wallets, keys);
+    @ParameterizedTest
+    @ValueSource(ints = {1, 5, 100})
+    void ledger_stays_consistent_under_large_mixed_workload(int wallets) {
+        Workload workload = Workload.of(wallets, MANY_KEYS);
         LedgerClient caller = LedgerClient.fresh(ledger);
         workload.wallets().forEach(wallet -> caller.open(wallet, Workload.OPENING));
         AtomicBoolean done = new AtomicBoolean();

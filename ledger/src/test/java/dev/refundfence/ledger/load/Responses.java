@@ -38,11 +38,11 @@ final class Responses {
     }
 
     /** How often each error code occurred. */
-    Map<String, LongAdder> codes() {
+    private Map<String, LongAdder> codes() {
         return new TreeMap<>(codes);
     }
 
-    long count() {
+    private long count() {
         return answers.values().stream().mapToLong(Queue::size).sum();
     }
 

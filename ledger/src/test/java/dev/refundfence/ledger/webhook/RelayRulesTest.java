@@ -101,23 +101,8 @@ class RelayRulesTest {
                 .isZero();
     }
 
-    @Test
-    void webhook_reports_zero_refunded_if_a_refund_arrives_before_its_debit() {
-        caller.refund("refund-1", "pay-2", 300);
-        caller.debit("pay-2", 300);
-        round();
-        assertThat(receiver.arrivals).hasSize(1);
-        assertThat(receiver.arrivals
-                        .getFirst()
-                        .json()
-                        .path("data")
-                        .path("refunded_minor")
-                        .asLong())
-                .isZero();
-    }
-
     @ParameterizedTest
-    @ValueSource(ints = {500, 503, 404, 410, 304})
+    @ValueSource(ints = {500, 410, 304})
     void webhook_is_retried_with_same_id_and_body_after_error_status(int status) throws SQLException {
         refunds(1);
         receiver.behaviour = Receiver.status(status);

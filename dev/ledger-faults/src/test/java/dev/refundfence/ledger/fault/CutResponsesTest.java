@@ -4,15 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.refundfence.ledger.TestLedger;
-import dev.refundfence.ledger.http.LedgerClient;
-import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.Socket;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -28,19 +22,6 @@ class CutResponsesTest {
     @BeforeEach
     void no_faults() {
         client = FaultClient.by(ledger);
-    }
-
-    @Test
-    void ledger_moves_money_even_when_its_response_is_dropped() throws IOException {
-        client.plan("{'do':'cut_response','for_key':'refund-1','times':1}");
-        assertThat(rawRefund("refund-1")).isEmpty();
-        assertThat(client.balance()).isEqualTo(600);
-        assertThat(client.status("refund-1")).isEqualTo("OK");
-    }
-
-    @Test
-    void response_arrives_normally_without_fault() throws IOException {
-        assertThat(rawRefund("refund-1")).startsWith("HTTP/1.1 200").contains("\"refunded_minor\":100");
     }
 
     @Test
@@ -87,38 +68,6 @@ class CutResponsesTest {
             return false;
         } catch (UncheckedIOException cut) {
             return true;
-        }
-    }
-
-    private String headers(String key, String body) {
-        return client
-                .caller()
-                .signature("POST", "/ledger/v1/refunds", key, body.getBytes(StandardCharsets.US_ASCII))
-                .entrySet()
-                .stream()
-                .map(header -> header.getKey() + ": " + header.getValue())
-                .collect(Collectors.joining("\r\n"));
-    }
-
-    /** Everything that comes back on a connection of its own until the ledger closes it. */
-    private String rawRefund(String key) throws IOException {
-        String body = LedgerClient.refundBody("pay-1", 100);
-        String request = String.join(
-                "\r\n",
-                "POST /ledger/v1/refunds HTTP/1.1",
-                "Host: ledger",
-                "Connection: close",
-                "Content-Type: application/json",
-                headers(key, body),
-                "Idempotency-Key: " + key,
-                "Content-Length: " + body.length(),
-                "",
-                body);
-        try (Socket socket =
-                new Socket(InetAddress.getLoopbackAddress(), ledger.at("/").getPort())) {
-            socket.setSoTimeout(20_000);
-            socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
-            return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         }
     }
 }

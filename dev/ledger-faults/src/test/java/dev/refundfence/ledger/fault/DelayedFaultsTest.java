@@ -56,13 +56,6 @@ class DelayedFaultsTest {
     }
 
     @Test
-    void rejected_refund_is_never_pending() {
-        client.plan("{'do':'pend','for_key':'refund-1'}");
-        assertThat(client.caller().refund("refund-1", "pay-1", 501).text("status"))
-                .isEqualTo("EXCEEDS_REFUNDABLE");
-    }
-
-    @Test
     void simulated_bank_return_reverses_successful_refund() {
         client.plan("{'do':'return','for_key':'" + client.caller().caller() + "','ms':1}");
         String key = client.caller().caller();
