@@ -16,14 +16,10 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 /** Tests the optional {@code accept} update. */
-@OnBothServers
+@WorkflowTest
 class AcceptUpdateTest {
     private final FakeActivities activities = new FakeActivities();
-    private final TestRefund refund;
-
-    AcceptUpdateTest(TestServer server) {
-        refund = new TestRefund(server, activities);
-    }
+    private final TestRefund refund = new TestRefund(activities);
 
     @Test
     void caller_learns_that_a_refund_is_accepted_before_it_finishes() throws IOException {

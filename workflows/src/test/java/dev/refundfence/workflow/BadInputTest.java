@@ -21,14 +21,10 @@ import org.junit.jupiter.params.provider.ValueSource;
  * An invalid start fails its run immediately, with a message that says how to fix it. {@link RequestDecoderTest} covers the messages for
  * malformed input.
  */
-@OnBothServers
+@WorkflowTest
 class BadInputTest {
     private final FakeActivities activities = new FakeActivities();
-    private final TestRefund refund;
-
-    BadInputTest(TestServer server) {
-        refund = new TestRefund(server, activities);
-    }
+    private final TestRefund refund = new TestRefund(activities);
 
     @Test
     void operation_key_can_be_reused_after_unreadable_input() throws IOException {

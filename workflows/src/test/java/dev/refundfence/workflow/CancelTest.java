@@ -20,23 +20,17 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 /** Tests Temporal's "Request Cancellation". A run closes as Canceled only if its refund was cancelled. */
-@OnBothServers
+@WorkflowTest
 class CancelTest {
     private final FakeActivities activities = new FakeActivities();
-    private final TestServer server;
-    private final TestRefund refund;
-
-    CancelTest(TestServer server) {
-        this.server = server;
-        refund = new TestRefund(server, activities);
-    }
+    private final TestRefund refund = new TestRefund(activities);
 
     @Test
     void refund_can_be_cancelled_before_any_worker_starts() {
         refund.start(refund.options().setTaskQueue(refund.key), refund.request);
         refund.cancel();
 
-        WorkerFactory worker = TestServer.startWorker(server.connection(), refund.key);
+        WorkerFactory worker = TestServer.startWorker(TestServer.connection(), refund.key);
         refund.awaitEvent(EVENT_TYPE_WORKFLOW_EXECUTION_CANCELED);
         worker.shutdownNow();
 

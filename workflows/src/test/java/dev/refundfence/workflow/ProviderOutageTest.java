@@ -15,13 +15,12 @@ import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
 /** Tests a request whose payment cannot be read, because the provider is down or rejects our credentials. */
-@OnBothServers
+@WorkflowTest
 class ProviderOutageTest {
     private final FakeActivities activities = new FakeActivities();
-    private final TestRefund refund;
+    private final TestRefund refund = new TestRefund(activities);
 
-    ProviderOutageTest(TestServer server) {
-        refund = new TestRefund(server, activities);
+    ProviderOutageTest() {
         activities.isProviderDown = true;
     }
 

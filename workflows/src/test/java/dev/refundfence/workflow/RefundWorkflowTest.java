@@ -22,14 +22,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@OnBothServers
+@WorkflowTest
 class RefundWorkflowTest {
     private final FakeActivities activities = new FakeActivities();
-    private final TestRefund refund;
-
-    RefundWorkflowTest(TestServer server) {
-        refund = new TestRefund(server, activities);
-    }
+    private final TestRefund refund = new TestRefund(activities);
 
     @Test
     void workflow_claims_sends_and_completes_refund() throws IOException {

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(90)
 class RunDisplayTest {
     private final FakeActivities activities = new FakeActivities();
-    private final TestRefund refund = new TestRefund(TestServer.REAL, activities);
+    private final TestRefund refund = new TestRefund(activities);
 
     @BeforeAll
     static void requireRealServer() {

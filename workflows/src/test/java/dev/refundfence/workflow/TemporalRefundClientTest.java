@@ -55,7 +55,7 @@ class TemporalRefundClientTest {
     private static final URI UNUSED_HTTP_ADDRESS = URI.create("https://refunds.example");
 
     private final FakeActivities activities = new FakeActivities();
-    private final TestRefund refund = new TestRefund(TestServer.REAL, activities);
+    private final TestRefund refund = new TestRefund(activities);
     private final RefundClient client = newClient(refund.client);
     private final NewRefund request = new NewRefund(refund.key, "pay-1", Statuses.AMOUNT);
 
@@ -79,7 +79,7 @@ class TemporalRefundClientTest {
                 .setDataConverter(new DefaultDataConverter(new ByteArrayPayloadConverter()))
                 .build();
 
-        assertThat(newClient(WorkflowClient.newInstance(TestServer.REAL.connection(), noJson))
+        assertThat(newClient(WorkflowClient.newInstance(TestServer.connection(), noJson))
                         .request(request))
                 .isEqualTo(new Acceptance.Accepted());
     }

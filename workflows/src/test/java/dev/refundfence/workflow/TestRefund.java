@@ -36,18 +36,16 @@ final class TestRefund {
     final RefundRequest request = RefundRequest.of("shop", key, "pay-1", 1250, "EUR");
     final WorkflowClient client;
 
-    private final boolean isOnRealServer;
     private WorkflowExecution firstRun;
 
-    TestRefund(TestServer server, FakeActivities activities) {
-        this(server.connection(), server == TestServer.REAL, activities);
+    TestRefund(FakeActivities activities) {
+        this(TestServer.connection(), activities);
     }
 
-    TestRefund(WorkflowServiceStubs connection, boolean isOnRealServer, FakeActivities activities) {
+    TestRefund(WorkflowServiceStubs connection, FakeActivities activities) {
         this.client = WorkflowClient.newInstance(
                 connection,
                 WorkflowClientOptions.newBuilder().setIdentity("test").build());
-        this.isOnRealServer = isOnRealServer;
         activities.registerFor(key);
     }
 
@@ -142,7 +140,7 @@ final class TestRefund {
 
     /** With {@code -Dhistories.record=true}, saves the first run's history for {@link ReplayTest}. */
     void recordHistory(String name) throws IOException {
-        if (isOnRealServer && Boolean.getBoolean("histories.record")) {
+        if (Boolean.getBoolean("histories.record")) {
             Files.writeString(
                     ReplayTest.HISTORIES.resolve(name + ".json"), history().toJson(true) + "\n");
         }

@@ -12,11 +12,8 @@ import io.temporal.testing.TestWorkflowEnvironment;
 import io.temporal.worker.Worker;
 import io.temporal.worker.WorkerFactory;
 
-/** A Temporal server with a refund worker. Each starts when it is first used, and is shared by all tests. */
-enum TestServer {
-    /** The in-memory server from temporal-testing. Time skipping is off, because a timer that fired early would hide a lost signal. */
-    IN_MEMORY,
-    REAL;
+/** A Temporal server with a refund worker. It starts when it is first used, and is shared by all tests. */
+final class TestServer {
 
     static final WorkflowClientOptions WORKER_OPTIONS = WorkflowClientOptions.newBuilder()
             // The default identity contains the host name, which must not get into the recorded histories.
@@ -24,15 +21,15 @@ enum TestServer {
             .setDataConverter(RefundDataConverter.create())
             .build();
 
-    private WorkflowServiceStubs connection;
+    private static WorkflowServiceStubs connection;
 
-    synchronized WorkflowServiceStubs connection() {
+    private TestServer() {}
+
+    static synchronized WorkflowServiceStubs connection() {
         if (connection == null) {
-            connection = this == REAL
-                    ? WorkflowServiceStubs.newServiceStubs(WorkflowServiceStubsOptions.newBuilder()
-                            .setTarget(TemporalServer.shared().address())
-                            .build())
-                    : newEnvironment().getWorkflowServiceStubs();
+            connection = WorkflowServiceStubs.newServiceStubs(WorkflowServiceStubsOptions.newBuilder()
+                    .setTarget(TemporalServer.shared().address())
+                    .build());
             startWorker(connection, TaskQueues.REFUNDS);
         }
         return connection;

@@ -22,7 +22,7 @@ class TimeSkippingTest {
     private final TestWorkflowEnvironment temporal = TestServer.newEnvironment();
 
     private final FakeActivities activities = new FakeActivities();
-    private final TestRefund refund = new TestRefund(temporal.getWorkflowServiceStubs(), false, activities);
+    private final TestRefund refund = new TestRefund(temporal.getWorkflowServiceStubs(), activities);
 
     @BeforeEach
     void startWorker() {

@@ -15,14 +15,10 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 /** Tests timers, the {@code wake} signal and continue-as-new. A lost signal would leave these runs sleeping for a day. */
-@OnBothServers
+@WorkflowTest
 class WaitTest {
     private final FakeActivities activities = new FakeActivities();
-    private final TestRefund refund;
-
-    WaitTest(TestServer server) {
-        refund = new TestRefund(server, activities);
-    }
+    private final TestRefund refund = new TestRefund(activities);
 
     @Test
     void signal_wakes_waiting_workflow_early() {

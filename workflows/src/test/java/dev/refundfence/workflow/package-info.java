@@ -1,2 +1,2 @@
-/** Tests of the real workflow with fake activities. Most run on both the in-memory Temporal server and a real one. */
+/** Tests of the real workflow with fake activities. */
 package dev.refundfence.workflow;

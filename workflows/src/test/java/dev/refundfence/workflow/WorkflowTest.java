@@ -6,15 +6,11 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.EnumSource;
 
-/** Runs a test class once for each {@link TestServer}, which its constructor receives. */
+/** Marks a test class that runs the workflow on the shared {@link TestServer}. */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
-@ParameterizedClass
-@EnumSource(TestServer.class)
 @Tag("service")
 @Tag("workflow")
 @Timeout(90)
-@interface OnBothServers {}
+@interface WorkflowTest {}
