@@ -30,6 +30,7 @@ import java.util.concurrent.Future;
 import javax.sql.DataSource;
 import org.h2.tools.Csv;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
@@ -148,6 +149,8 @@ abstract class OutboxUpgradeSuite {
 
     @ParameterizedTest
     @ValueSource(strings = {"0.1.0", "0.2.0"})
+    @Tag("long")
+    @Tag("shop")
     void upgrade_that_stopped_after_any_statement_is_finished_at_the_next_start(String version) throws Exception {
         load(version);
         start(true);
