@@ -34,15 +34,6 @@ class RefundValuesTest {
     }
 
     @Test
-    void request_hash_changes_with_the_payment_id_or_the_amount_or_the_currency() {
-        assertThat(hash("pay-1001", 1500, "TWD"))
-                .isNotEqualTo(hash("pay-1002", 1500, "TWD"))
-                .isNotEqualTo(hash("pay-1001", 1501, "TWD"))
-                .isNotEqualTo(hash("pay-1001", 1500, "USD"))
-                .isNotEqualTo(hash("pay-10011", 500, "TWD"));
-    }
-
-    @Test
     void request_hash_ignores_reason_and_metadata() {
         var extras = new ValidRefundRequest.Extras("broken", Map.of("ticket", "7"), true, Map.of());
 

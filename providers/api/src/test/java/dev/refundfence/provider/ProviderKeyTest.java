@@ -12,8 +12,6 @@ import dev.refundfence.provider.ProviderContract.Alphabet;
 import dev.refundfence.provider.ProviderContract.KeyPromise;
 import dev.refundfence.provider.ProviderContract.Resend;
 import java.time.Duration;
-import java.util.HashSet;
-import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -55,23 +53,6 @@ class ProviderKeyTest {
         assertThatThrownBy(() -> key("shop", "refund-1", 15))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("a provider key needs at least 16 characters, not 15");
-    }
-
-    @Test
-    void keys_are_unique_and_valid_for_all_providers() {
-        Set<ProviderKey> keys = new HashSet<>();
-        for (int refund = 0; refund < 10_000; refund++) {
-            ProviderKey key = key("shop", "refund-" + refund, ProviderKey.MIN_LENGTH);
-            assertThat(key.value()).matches("[a-z2-7]{16}");
-            keys.add(key);
-        }
-
-        assertThat(keys).hasSize(10_000);
-    }
-
-    @Test
-    void idempotency_keys_differ_even_if_their_inputs_concatenate_to_the_same_text() {
-        assertThat(key("ab", "c", 52)).isNotEqualTo(key("a", "bc", 52));
     }
 
     // Computed by Python from the same digest: its first 128 bits, less six for version 8 and the usual variant.

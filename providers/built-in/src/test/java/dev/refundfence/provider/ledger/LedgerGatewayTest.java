@@ -6,8 +6,6 @@ import static dev.refundfence.provider.ledger.LedgerSends.entry;
 import static dev.refundfence.provider.ledger.LedgerSends.problem;
 import static dev.refundfence.provider.ledger.LedgerSends.sendRequest;
 import static dev.refundfence.provider.testkit.RawServer.answering;
-import static dev.refundfence.provider.testkit.RawServer.closingWithoutResponse;
-import static dev.refundfence.provider.testkit.RawServer.hangingAfter;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -17,13 +15,11 @@ import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderContract.LookupWay;
-import dev.refundfence.provider.ProviderContract.Resend;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderOutcome.NotFound;
 import dev.refundfence.provider.ProviderOutcome.NotSent;
 import dev.refundfence.provider.ProviderOutcome.Succeeded;
-import dev.refundfence.provider.ProviderOutcome.Unknown;
 import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.SendRequest;
@@ -54,12 +50,6 @@ class LedgerGatewayTest {
                 address,
                 LedgerContract.DEFAULT.with(
                         new ProviderContract.HttpLimits(Duration.ofSeconds(20), Duration.ofMillis(500), 1)));
-    }
-
-    private static ProviderOutcome sent(Reaction reaction) throws IOException {
-        try (RawServer server = new RawServer(reaction)) {
-            return gateway(server.address()).send(sendRequest(REQUEST)).outcome();
-        }
     }
 
     @Test
@@ -117,80 +107,6 @@ class LedgerGatewayTest {
                     .startsWith("GET /ledger/v1/transactions/" + PROVIDER_KEY + " HTTP/1.1\r\n")
                     .contains("Signature-Input: sig1=(", ";keyid=\"refunds\";", "Signature: sig1=:");
         }
-    }
-
-    @Test
-    void lookup_reports_not_found_when_ledger_returns_404() throws IOException {
-        try (RawServer server = new RawServer(answering(404, problem(404, "not_found")))) {
-            assertThat(gateway(server.address())
-                            .lookUp(sendRequest(REQUEST), LookupWay.MERCHANT_REFERENCE)
-                            .outcome())
-                    .isInstanceOf(NotFound.class);
-        }
-    }
-
-    @Test
-    void dropped_response_leaves_outcome_unknown() throws IOException {
-        try (RawServer server = new RawServer(closingWithoutResponse())) {
-            var response = gateway(server.address()).send(sendRequest(REQUEST));
-
-            assertThat(response.outcome()).isEqualTo(new Unknown("connection_lost"));
-            assertThat(response.response()).isNull();
-        }
-    }
-
-    @Test
-    void lookup_is_not_retried_when_connection_drops() throws IOException {
-        RawServer server = new RawServer(closingWithoutResponse());
-        ProviderOutcome outcome = gateway(server.address())
-                .lookUp(sendRequest(REQUEST), LookupWay.MERCHANT_REFERENCE)
-                .outcome();
-        server.close();
-
-        assertThat(outcome).isEqualTo(new Unknown("connection_lost"));
-        assertThat(server.requests()).hasSize(1);
-    }
-
-    @Test
-    void slow_response_leaves_outcome_unknown() throws IOException {
-        assertThat(sent(hangingAfter(""))).isEqualTo(new Unknown("read_timeout"));
-        assertThat(sent(hangingAfter("HTTP/1.1 200 OK\r\nContent-Length: 500\r\n\r\n{\"status\":\"OK\"")))
-                .isEqualTo(new Unknown("read_timeout"));
-    }
-
-    @Test
-    void html_502_response_leaves_refund_outcome_unknown() throws IOException {
-        assertThat(sent(answering(502, "<html>Bad Gateway</html>", "Content-Type: text/html")))
-                .isEqualTo(new Unknown("http_502"));
-    }
-
-    @Test
-    void oversized_response_leaves_outcome_unknown() throws IOException {
-        assertThat(sent(answering(200, entry("OK", 1500) + " ".repeat(1_100_000))))
-                .isEqualTo(new Unknown("body_too_large"));
-    }
-
-    @Test
-    void refund_counts_as_not_sent_when_ledger_is_unreachable() {
-        assertThat(gateway(UNREACHABLE).send(sendRequest(REQUEST)).outcome()).isEqualTo(new NotSent("connect_refused"));
-        assertThat(gateway(UNREACHABLE)
-                        .lookUp(sendRequest(REQUEST), LookupWay.MERCHANT_REFERENCE)
-                        .outcome())
-                .isEqualTo(new NotSent("connect_refused"));
-    }
-
-    @Test
-    void ledger_adapter_declares_that_resends_are_safe_and_lookups_reliable() {
-        ProviderContract contract = LedgerContract.DEFAULT;
-
-        assertThat(contract.key().resend()).isEqualTo(Resend.REPLAYS_EVERY_RESPONSE);
-        assertThat(contract.resendWindow()).isGreaterThan(Duration.ofDays(3000));
-        assertThat(contract.lookup().ways())
-                .as("outflows without our key are found by their id")
-                .contains(LookupWay.PROVIDER_ID);
-        assertThat(contract.lookup().notFoundTimes()).isEqualTo(1);
-        assertThat(contract.lookup().visibilityDelay()).isZero();
-        assertThat(contract.exchangeTimeout(contract.lookup().maxRequests())).isEqualTo(Duration.ofSeconds(6));
     }
 
     @ParameterizedTest

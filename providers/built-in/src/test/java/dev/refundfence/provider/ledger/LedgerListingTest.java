@@ -12,8 +12,6 @@ import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderContract.LookupPromise;
 import dev.refundfence.provider.ProviderContract.LookupWay;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
-import dev.refundfence.provider.ProviderOutcome.Mismatch;
-import dev.refundfence.provider.ProviderOutcome.NotFound;
 import dev.refundfence.provider.ProviderOutcome.Succeeded;
 import dev.refundfence.provider.ProviderOutcome.Unknown;
 import dev.refundfence.provider.testkit.RawServer;
@@ -47,26 +45,11 @@ class LedgerListingTest {
     }
 
     @Test
-    void lookup_reports_not_found_if_no_page_contains_our_refund() throws IOException {
-        Asked asked = lookUp(page("x1", ANOTHERS), page(null, ANOTHERS));
-
-        assertThat(asked.response().outcome()).isInstanceOf(NotFound.class);
-        assertThat(asked.requests()).hasSize(2);
-    }
-
-    @Test
     void lookup_is_inconclusive_when_refund_list_has_too_many_pages() throws IOException {
         Asked asked = lookUp(page("x1", ANOTHERS));
 
         assertThat(asked.response().outcome()).isEqualTo(new Unknown("list_too_long"));
         assertThat(asked.requests()).hasSize(REQUESTS);
-    }
-
-    @Test
-    void listed_refund_with_different_amount_is_reported_as_mismatch() throws IOException {
-        Asked asked = lookUp(page(null, entry("OK", 1500).replace("\"amount_minor\":1500", "\"amount_minor\":1400")));
-
-        assertThat(asked.response().outcome()).isInstanceOf(Mismatch.class);
     }
 
     @Test

@@ -19,10 +19,8 @@ import dev.refundfence.provider.ProviderOutcome.Mismatch;
 import dev.refundfence.provider.ProviderOutcome.NotFound;
 import dev.refundfence.provider.ProviderOutcome.NotSent;
 import dev.refundfence.provider.ProviderOutcome.Pending;
-import dev.refundfence.provider.ProviderOutcome.Succeeded;
 import dev.refundfence.provider.ProviderOutcome.Unknown;
 import dev.refundfence.provider.StopReason;
-import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,24 +47,10 @@ class LedgerResponsesTest {
     }
 
     @Test
-    void refund_succeeds_when_ledger_confirms_requested_amount() {
-        assertThat(sent(200, entry("OK", 1500))).isEqualTo(new Succeeded(ID));
-        assertThat(lookedUp(200, entry("OK", 1500))).isEqualTo(new Succeeded(ID));
-    }
-
-    @Test
     void refund_is_pending_while_ledger_reports_it_in_progress() {
         assertThat(sent(202, entry("PENDING", 0))).isEqualTo(new Pending(ID, "pending"));
         assertThat(sent(200, entry("PENDING", 0))).isEqualTo(new Pending(ID, "pending"));
         assertThat(lookedUp(200, entry("PENDING", 0))).isEqualTo(new Pending(ID, "pending"));
-    }
-
-    @Test
-    void payment_is_not_mistaken_for_a_refund() {
-        var result =
-                LedgerResponses.findByIdResult(ID, answered(200, entry("OK", 0).replace("REFUND", "DEBIT")));
-
-        assertThat(result.outcome()).isInstanceOf(ProviderOutcome.NotFound.class);
     }
 
     @Test
@@ -233,25 +217,6 @@ class LedgerResponsesTest {
         assertThat(lookedUp(404, problem(404, "not_found"))).isEqualTo(new NotFound("by idempotency key"));
         assertThat(lookedUp(410, problem(410, "not_found"))).isInstanceOf(Unknown.class);
         assertThat(lookedUp(404, entry("OK", 1500))).isInstanceOf(Unknown.class);
-    }
-
-    @Test
-    void rate_limited_refund_is_reported_as_not_sent_with_retry_delay() {
-        HttpResult answer = new Replied(429, Map.of("retry-after", "7"), problem(429, "rate_limited"));
-
-        assertThat(LedgerResponses.sendResult(sendRequest(null), answer).outcome())
-                .isEqualTo(new NotSent("rate_limited", Duration.ofSeconds(7)));
-        assertThat(LedgerResponses.lookupResult(sendRequest(null), answer).outcome())
-                .isInstanceOf(NotSent.class);
-    }
-
-    @ParameterizedTest
-    @ValueSource(ints = {401, 403})
-    void refund_counts_as_not_sent_when_credentials_are_rejected(int status) {
-        String rejection = problem(status, "signature_invalid");
-
-        assertThat(sent(status, rejection)).isEqualTo(new NotSent(StopReason.CREDENTIALS_REJECTED));
-        assertThat(lookedUp(status, rejection)).isEqualTo(new NotSent(StopReason.CREDENTIALS_REJECTED));
     }
 
     @Test

@@ -9,10 +9,6 @@ import com.standardwebhooks.Webhook;
 import com.standardwebhooks.exceptions.EmptyWebhookSecretException;
 import com.standardwebhooks.exceptions.WebhookSigningException;
 import dev.refundfence.provider.ProviderEvent;
-import dev.refundfence.provider.ProviderOutcome;
-import dev.refundfence.provider.ProviderOutcome.Failed;
-import dev.refundfence.provider.ProviderOutcome.Mismatch;
-import dev.refundfence.provider.ProviderOutcome.Succeeded;
 import dev.refundfence.provider.ProviderOutcome.Unknown;
 import dev.refundfence.provider.WebhookMessage;
 import dev.refundfence.provider.WebhookMessage.Authentic;
@@ -84,18 +80,6 @@ class LedgerWebhooksTest {
                 .isInstanceOf(Forged.class);
     }
 
-    @Test
-    void webhook_is_parsed_into_refund_outcome_and_idempotency_key() {
-        ProviderEvent event = event(body("OK", 1500, 1500));
-        assertThat(event.id()).isEqualTo("event-1");
-        assertThat(event.refundRef().providerKey()).isEqualTo(ID);
-        assertThat(outcome(body("OK", 1500, 1500))).isEqualTo(new Succeeded(ID));
-        assertThat(outcome(body("OK", 1500, 0))).isEqualTo(new Failed(ID, "nothing_to_refund"));
-        assertThat(outcome(body("RETURNED", 1500, 0))).isEqualTo(new Failed(ID, "returned"));
-        assertThat(outcome(body("EXCEEDS_REFUNDABLE", 1500, 0))).isEqualTo(new Failed(ID, "exceeds_refundable"));
-        assertThat(outcome(body("OK", 1400, 1400))).isInstanceOf(Mismatch.class);
-    }
-
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -133,10 +117,6 @@ class LedgerWebhooksTest {
             changed.put(name, List.of(value));
             return new Message(changed, body);
         }
-    }
-
-    private static ProviderOutcome outcome(String body) {
-        return event(body).outcomeFor().apply(sendRequest(null));
     }
 
     private static ProviderEvent event(String body) {

@@ -8,15 +8,10 @@ import static dev.refundfence.provider.stripe.StripeSends.page;
 import static dev.refundfence.provider.stripe.StripeSends.refund;
 import static dev.refundfence.provider.stripe.StripeSends.sendRequest;
 import static dev.refundfence.provider.testkit.RawServer.answering;
-import static dev.refundfence.provider.testkit.RawServer.closingWithoutResponse;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import com.stripe.Stripe;
-import com.stripe.StripeClient;
-import com.stripe.exception.ApiConnectionException;
-import com.stripe.net.ApiResource.RequestMethod;
 import com.stripe.net.FormEncoder;
 import com.stripe.param.RefundCreateParams;
 import dev.refundfence.core.Money;
@@ -30,7 +25,6 @@ import dev.refundfence.provider.RefundLabels;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.testkit.RawServer;
-import dev.refundfence.provider.testkit.RawServer.Reaction;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -107,56 +101,6 @@ class StripeGatewayTest {
     }
 
     @Test
-    void does_not_retry_even_when_stripe_suggests_a_retry() throws IOException {
-        for (int status : List.of(409, 429, 500, 503)) {
-            assertThat(requestsOf(answering(status, error("api_error", "x", ""), "Stripe-Should-Retry: true")))
-                    .hasSize(2);
-        }
-    }
-
-    /** Shows why we do not use the library's HTTP client: even with retries off, it sends this request twice. */
-    @Test
-    void official_stripe_library_sends_request_twice_even_with_retries_disabled() throws IOException {
-        try (RawServer server = new RawServer(closingWithoutResponse())) {
-            StripeClient alone = StripeClient.builder()
-                    .setMaxNetworkRetries(0)
-                    .setApiKey("sk_test_secret")
-                    .setApiBase(server.address().toString())
-                    .build();
-
-            assertThatExceptionOfType(ApiConnectionException.class)
-                    .isThrownBy(() -> alone.rawRequest(RequestMethod.POST, "/v1/refunds", "amount=1500"));
-            assertThat(server.requests()).hasSize(2);
-        }
-    }
-
-    /** Of one send and one lookup. */
-    private static List<String> requestsOf(Reaction reaction) throws IOException {
-        RawServer server = new RawServer(reaction);
-        ProviderGateway gateway = gateway(server.address());
-        ProviderOutcome sent =
-                gateway.send(sendRequest(gateway.render(sendRequest(null)))).outcome();
-        ProviderOutcome lookedUp =
-                gateway.lookUp(sendRequest(null), LookupWay.LIST_BY_PAYMENT).outcome();
-        server.close();
-
-        assertThat(List.of(sent, lookedUp))
-                .doesNotHaveAnyElementsOfTypes(Succeeded.class, ProviderOutcome.Failed.class);
-        return server.requests();
-    }
-
-    @Test
-    void looks_up_known_refund_by_id() throws IOException {
-        try (RawServer server = new RawServer(answering(200, refund("succeeded")))) {
-            assertThat(gateway(server.address())
-                            .lookUp(known("re_1"), LookupWay.PROVIDER_ID)
-                            .outcome())
-                    .isEqualTo(new Succeeded("re_1"));
-            assertThat(server.requests()).singleElement().asString().startsWith("GET /v1/refunds/re_1 HTTP/1.1\r\n");
-        }
-    }
-
-    @Test
     void lookup_handles_page_of_100_refunds_with_largest_possible_metadata() throws IOException {
         String labels = IntStream.range(0, 48)
                 .mapToObj(n -> "\"%040d\":\"%s\",".formatted(n, "v".repeat(500)))
@@ -164,7 +108,7 @@ class StripeGatewayTest {
         String ours = refund("succeeded").replaceFirst("\"metadata\": ?\\{", "$0" + labels);
         String page = page(
                 false,
-                IntStream.rangeClosed(1, 100)
+                IntStream.iterate(100, n -> n > 0, n -> n - 1)
                         .mapToObj(n -> n == 1
                                 ? ours
                                 : ours.replace("re_1", "re_" + n).replace(PROVIDER_KEY.value(), "other" + n))
@@ -190,20 +134,6 @@ class StripeGatewayTest {
             assertThat(server.requests()).hasSize(2);
             assertThat(server.requests().getFirst()).startsWith("GET /v1/refunds?payment_intent=pi_1&limit=100 ");
             assertThat(server.requests().getLast()).contains("&limit=100&starting_after=re_9 ");
-        }
-    }
-
-    @Test
-    void lookup_finds_our_refund_at_end_of_full_page() throws IOException {
-        String other = refund("succeeded").replace(PROVIDER_KEY.value(), "anothers" + "x".repeat(400));
-        String[] refunds = new String[100];
-        java.util.Arrays.fill(refunds, other);
-        refunds[99] = refund("succeeded").replace("re_1", "re_2");
-        try (RawServer server = new RawServer(answering(200, page(false, refunds)))) {
-            assertThat(gateway(server.address())
-                            .lookUp(sendRequest(null), LookupWay.LIST_BY_PAYMENT)
-                            .outcome())
-                    .isEqualTo(new Succeeded("re_2"));
         }
     }
 

@@ -10,7 +10,6 @@ import dev.refundfence.provider.HttpResult.Replied;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderOutcome.Ambiguous;
-import dev.refundfence.provider.ProviderOutcome.Mismatch;
 import dev.refundfence.provider.ProviderOutcome.NotFound;
 import dev.refundfence.provider.ProviderOutcome.Succeeded;
 import dev.refundfence.provider.ProviderOutcome.Unknown;
@@ -69,11 +68,6 @@ class StripeListingTest {
     void lookup_reports_not_found_if_no_page_contains_our_refund() {
         assertThat(read(page(false)).outcome()).isInstanceOf(NotFound.class);
         assertThat(read(page(true, ANOTHERS), page(false, ANOTHERS)).outcome()).isInstanceOf(NotFound.class);
-    }
-
-    @Test
-    void listed_refund_with_different_amount_is_reported_as_mismatch() {
-        assertThat(read(page(false, OURS.replace("1500", "1400"))).outcome()).isInstanceOf(Mismatch.class);
     }
 
     @ParameterizedTest

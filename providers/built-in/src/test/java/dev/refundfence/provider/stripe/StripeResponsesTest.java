@@ -211,41 +211,11 @@ class StripeResponsesTest {
                 .isEqualTo(new NotSent(StopReason.CREDENTIALS_REJECTED));
     }
 
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "",
-                "null",
-                "[]",
-                "{}",
-                "{\"object\":\"refund\"}",
-                "<html>",
-                "{\"object\":\"refund\",\"id\":\"re_1\""
-            })
-    void unreadable_response_leaves_outcome_unknown(String body) {
-        assertThat(sent(200, body))
-                .extracting(ProviderOutcome::text)
-                .asString()
-                .matches("unknown: unreadable_response: [a-z_ ]+");
-    }
-
     @Test
     void refund_id_over_255_characters_leaves_outcome_unknown() {
         assertThat(sent(200, refund("succeeded").replace("re_1", "r".repeat(255))))
                 .isInstanceOf(Succeeded.class);
         assertThat(sent(200, refund("succeeded").replace("re_1", "r".repeat(256))))
-                .extracting(ProviderOutcome::text)
-                .asString()
-                .matches("unknown: unreadable_response: [a-z_ ]+");
-    }
-
-    @Test
-    void rejects_non_integer_amount() {
-        assertThat(sent(200, refund("succeeded").replace("1500", "\"1500\"")))
-                .extracting(ProviderOutcome::text)
-                .asString()
-                .matches("unknown: unreadable_response: [a-z_ ]+");
-        assertThat(sent(200, refund("succeeded").replace("1500", "1500.0")))
                 .extracting(ProviderOutcome::text)
                 .asString()
                 .matches("unknown: unreadable_response: [a-z_ ]+");

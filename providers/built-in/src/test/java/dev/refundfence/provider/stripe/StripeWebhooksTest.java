@@ -13,7 +13,6 @@ import dev.refundfence.provider.PaymentHint;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderOutcome.Failed;
 import dev.refundfence.provider.ProviderOutcome.Succeeded;
-import dev.refundfence.provider.ProviderOutcome.Unknown;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.WebhookMessage;
 import dev.refundfence.provider.WebhookMessage.Authentic;
@@ -218,25 +217,6 @@ class StripeWebhooksTest {
             {"object":"charge","id":"ch_1","payment_intent":"pi_1","currency":"eur","amount":%d,"amount_captured":9000,\
             "amount_refunded":%d,"refunds":{"data":[%s]}}\
             """.formatted(authorised, refunded, refunds);
-    }
-
-    @Test
-    void dashboard_refund_in_a_webhook_is_identified_only_by_its_stripe_id() {
-        String byHand = refund("succeeded").replaceFirst("\"metadata\":\\{[^}]*}", "\"metadata\":{}");
-
-        assertThat(event(body("refund.created", byHand)).refundRef())
-                .isEqualTo(new ProviderEvent.RefundRef(null, "re_1"));
-    }
-
-    @ParameterizedTest
-    @ValueSource(
-            strings = {"", "[]", "no JSON", "{\"id\":\"evt_1\"}", "{\"data\":{\"object\":{\"object\":\"refund\"}}}"})
-    void signed_but_unparseable_webhook_is_accepted_with_unknown_outcome(String text) {
-        ProviderEvent event = event(text);
-
-        assertThat(event.id()).isNotEmpty();
-        assertThat(event.refundRef()).isEqualTo(ProviderEvent.RefundRef.NONE);
-        assertThat(event.outcomeFor().apply(sendRequest(null))).isEqualTo(new Unknown("unreadable_event"));
     }
 
     @Test

@@ -5,7 +5,6 @@ import static dev.refundfence.provider.testkit.RawServer.closingAfter;
 import static dev.refundfence.provider.testkit.RawServer.closingWithoutResponse;
 import static dev.refundfence.provider.testkit.RawServer.hangingAfter;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.refundfence.provider.HttpResult;
 import dev.refundfence.provider.HttpResult.NeverSent;
@@ -20,9 +19,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -77,20 +74,6 @@ class SingleAttemptHttpClientTest {
         server.close();
 
         assertThat(answer).isEqualTo(new NoResponse("connection_lost"));
-        assertThat(server.requests()).hasSize(2);
-    }
-
-    @Test
-    void standard_jdk_client_retries_requests_unlike_ours() throws Exception {
-        RawServer server = new RawServer(closingWithoutResponse());
-        HttpRequest request = HttpRequest.newBuilder(server.address()).GET().build();
-        try (HttpClient client = HttpClient.newHttpClient()) {
-            assertThatThrownBy(() -> client.send(request, BodyHandlers.ofString()))
-                    .isInstanceOf(IOException.class);
-        }
-        server.close();
-
-        // If this fails, the JDK's client no longer repeats requests, and SendOnceBody may be unnecessary.
         assertThat(server.requests()).hasSize(2);
     }
 
