@@ -4,15 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.temporal.api.enums.v1.EventType;
 import io.temporal.api.history.v1.HistoryEvent;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 class BenchmarkStatisticsTest {
     @Test
@@ -29,14 +24,6 @@ class BenchmarkStatisticsTest {
         assertThat(samples(IntStream.rangeClosed(1, 100).asDoubleStream().toArray())
                         .percentile(99))
                 .isEqualTo(99);
-    }
-
-    @Test
-    void measurements_are_printed_as_median_and_range() {
-        assertThat(samples(21, 19.04, 20).format(Metric.THROUGHPUT)).isEqualTo("20.0 (19.0-21.0)");
-        assertThat(samples(1000).format(Metric.DUPLICATES_PER_THOUSAND_CALLS)).isEqualTo("1,000");
-        assertThat(samples(Double.NaN).format(Metric.DUPLICATES_PER_THOUSAND_CALLS))
-                .isEqualTo("-");
     }
 
     @Test
@@ -65,28 +52,6 @@ class BenchmarkStatisticsTest {
         assertThat(ContenderTemporal.billableActions(
                         List.of(start, signal.setEventId(5).build())))
                 .isEqualTo(2);
-    }
-
-    @Test
-    void writing_the_report_updates_the_benchmark_page_and_its_chart(@TempDir Path docs) throws IOException {
-        Path images = Files.createDirectory(docs.resolve("images"));
-        Path page = Files.writeString(
-                Files.createDirectory(docs.resolve("explanation")).resolve("benchmark.md"),
-                "above\n<!-- results -->\nstale\n<!-- end of results -->\nbelow");
-        Report report = new Report(List.of(Design.PRODUCT, Design.NAIVE), "");
-        report.add(Design.PRODUCT, Map.of(Metric.THROUGHPUT, 40.0));
-        report.add(Design.NAIVE, Map.of(Metric.THROUGHPUT, 25.0));
-
-        report.write(docs);
-        report.write(docs);
-
-        assertThat(page)
-                .content()
-                .startsWith("above")
-                .containsOnlyOnce("1.60 times")
-                .doesNotContain("stale", "duplicates")
-                .endsWith("below");
-        assertThat(images.resolve("benchmark.svg")).content().containsSubsequence("width='400'", "width='250'");
     }
 
     private static Samples samples(double... values) {

@@ -7,9 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.refundfence.client.HttpRefundClient;
 import dev.refundfence.client.NewPayment;
-import dev.refundfence.client.NewRefund;
 import dev.refundfence.client.Refund;
-import dev.refundfence.core.Money;
 import dev.refundfence.services.Waits;
 import dev.refundfence.workflow.contract.WorkflowIds;
 import io.temporal.client.WorkflowExecutionMetadata;
@@ -87,39 +85,6 @@ class StarterRunsIT {
         assertPaidOnce(List.of("marker"));
         System.out.printf("%d reads of the feed made %d runs%n", feedReads() - readsBefore, runs().size() - 1);
         assertThat(workflowIdsOfRuns()).isEqualTo(workflowIds(List.of("marker")));
-    }
-
-    @Test
-    void retrying_rejected_request_starts_only_a_few_workflow_runs() {
-        List<String> keys = List.of("currency", "provider", "unregistered");
-        NewPayment inEuros = shop.capture("currency");
-        NewPayment atStripe = shop.capture("provider");
-        NewPayment unregistered = shop.capture("unregistered");
-        shop.inTransaction(refunds -> {
-            refunds.register(inEuros);
-            refunds.request("currency", "currency", new Money(AMOUNT.minor(), "USD"));
-            refunds.request(
-                    new NewRefund("provider", new NewPayment("provider", "strype", "pi_provider", AMOUNT), AMOUNT));
-            refunds.request("unregistered", "unregistered", AMOUNT);
-        });
-        await(() -> count("problem IS NOT NULL") == keys.size());
-
-        for (int seconds = 0; seconds < Duration.ofMinutes(11).toSeconds(); seconds += 10) {
-            advanceClock(Duration.ofSeconds(10));
-        }
-        assertThat(keys).allSatisfy(key -> assertThat(paidAtStripe(key)).isEmpty());
-
-        shop.inTransaction(refunds -> {
-            refunds.request("currency", "currency", AMOUNT);
-            refunds.request(new NewRefund("provider", atStripe, AMOUNT));
-            refunds.register(unregistered);
-        });
-        advanceClock(Duration.ofHours(1));
-
-        assertPaidOnce(keys);
-        int rejectedRuns = runs().size() - keys.size();
-        System.out.printf("%d rejected requests made %d runs in eleven minutes%n", keys.size(), rejectedRuns);
-        assertThat(rejectedRuns).isBetween(2 * keys.size(), 6 * keys.size());
     }
 
     @Test

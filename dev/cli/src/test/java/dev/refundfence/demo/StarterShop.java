@@ -58,7 +58,7 @@ final class StarterShop implements AutoCloseable {
     final Map<String, String> rejections = new ConcurrentHashMap<>();
 
     private final HikariDataSource pool = new HikariDataSource();
-    private AnnotationConfigApplicationContext spring = new AnnotationConfigApplicationContext();
+    private final AnnotationConfigApplicationContext spring = new AnnotationConfigApplicationContext();
 
     StarterShop() throws IOException {
         SchemaAccess schema = stack.database().freshSchema();
@@ -67,10 +67,8 @@ final class StarterShop implements AutoCloseable {
         pool.setPassword(schema.migrationPassword());
     }
 
-    /** Starts or restarts the shop, with these properties in addition to the required ones. */
+    /** Starts the shop, with these properties in addition to the required ones. */
     void start(Map<String, String> properties) {
-        spring.close();
-        spring = new AnnotationConfigApplicationContext();
         Map<String, Object> all = new HashMap<>(properties);
         all.put("refund-fence.url", stack.applicationUrl());
         all.put("refund-fence.caller", stack.caller().caller());

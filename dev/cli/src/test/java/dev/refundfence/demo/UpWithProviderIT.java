@@ -13,7 +13,8 @@ import org.junit.jupiter.api.Test;
 
 /** Runs the commands of docs/how-to/try-a-test-account.md against the Stripe fake, and pastes what they print. Needs curl. */
 @Tag("service")
-@Tag("slow")
+@Tag("long")
+@Tag("shop")
 class UpWithProviderIT {
 
     @Test
