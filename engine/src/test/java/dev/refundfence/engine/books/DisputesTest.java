@@ -45,6 +45,7 @@ class DisputesTest {
         "open:a:30:1 open:b:20:1 lost:a:30:2,            70 disputed",
         "open:a:30:1 lost:b:20:2 lost:a:25:2 won:c:9:2,  55 free",
         "lost:a:30:2 won:a:30:3,                         100 free",
+        "lost:a:30:1 won:a:30:2 lost:a:20:3,             80 free",
         "won:a:30:2 lost:a:30:3,                         70 free",
         "won:a:30:2 lost:a:30:2,                         70 free",
         "lost:a:-:2,                                     0 free",

@@ -12,26 +12,16 @@ import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.ReportedRefund.Status;
 import dev.refundfence.refund.IntakeResult;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("service")
 class OutflowsTest {
-    static StoreFixture store;
+    @AutoClose
+    private static final StoreFixture store = StoreFixture.shared();
 
     private final String payment = store.payment();
-
-    @BeforeAll
-    static void open() {
-        store = StoreFixture.shared();
-    }
-
-    @AfterAll
-    static void close() {
-        store.close();
-    }
 
     @Test
     void dashboard_refund_reduces_the_refundable_balance_unless_it_fails() {

@@ -10,8 +10,7 @@ import dev.refundfence.sql.TransactionResult;
 import java.util.ArrayList;
 import java.util.List;
 import org.jooq.exception.DataAccessException;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -19,17 +18,8 @@ import org.junit.jupiter.api.Test;
 @Tag("service")
 class MetricListenerTest {
 
-    static StoreFixture store;
-
-    @BeforeAll
-    static void migrate() {
-        store = StoreFixture.shared();
-    }
-
-    @AfterAll
-    static void close() {
-        store.close();
-    }
+    @AutoClose
+    private static final StoreFixture store = StoreFixture.shared();
 
     @Test
     void failure_after_the_commit_is_not_reported_as_a_rollback() {

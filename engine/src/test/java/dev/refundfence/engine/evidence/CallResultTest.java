@@ -23,25 +23,15 @@ import dev.refundfence.provider.ProviderOutcome.Pending;
 import dev.refundfence.provider.Response;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.RefundState;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** How the result of a provider call is stored. */
 @Tag("service")
 class CallResultTest {
-    static StoreFixture store;
-
-    @BeforeAll
-    static void migrate() {
-        store = StoreFixture.shared();
-    }
-
-    @AfterAll
-    static void close() {
-        store.close();
-    }
+    @AutoClose
+    private static final StoreFixture store = StoreFixture.shared();
 
     @Test
     void duplicate_provider_response_is_stored_only_once() {

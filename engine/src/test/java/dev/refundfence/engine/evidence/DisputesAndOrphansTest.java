@@ -18,8 +18,7 @@ import dev.refundfence.provider.Response;
 import dev.refundfence.provider.WebhookMessage;
 import java.util.List;
 import java.util.UUID;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,19 +27,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("service")
 class DisputesAndOrphansTest {
     private static final Origin LEDGER = Reports.webhooks(StoreFixture.LEDGER, StoreFixture.ACCOUNT, false);
-    static StoreFixture store;
+
+    @AutoClose
+    private static final StoreFixture store = StoreFixture.shared();
+
     private final EvidenceInbox events = store.engine.evidenceInbox;
     private final Reviews reviews = store.engine.reviews;
-
-    @BeforeAll
-    static void migrate() {
-        store = StoreFixture.shared();
-    }
-
-    @AfterAll
-    static void close() {
-        store.close();
-    }
 
     @ParameterizedTest
     @CsvSource({

@@ -32,8 +32,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -44,17 +43,8 @@ class EvidenceInboxTest {
     private static final Origin UNTRUSTED_WEBHOOKS = Reports.webhooks(StoreFixture.LEDGER, StoreFixture.ACCOUNT, false);
     private static final Origin TRUSTED_WEBHOOKS = Reports.webhooks(StoreFixture.LEDGER, StoreFixture.ACCOUNT, true);
 
-    static StoreFixture store;
-
-    @BeforeAll
-    static void migrate() {
-        store = StoreFixture.shared();
-    }
-
-    @AfterAll
-    static void close() {
-        store.close();
-    }
+    @AutoClose
+    private static final StoreFixture store = StoreFixture.shared();
 
     @Test
     void untrusted_webhook_is_matched_to_refund_but_stored_as_unverified() {

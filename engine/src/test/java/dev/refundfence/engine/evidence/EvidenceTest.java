@@ -25,8 +25,7 @@ import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
 import java.time.Duration;
 import java.time.Instant;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,17 +35,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** How evidence affects a refund in the transaction that stores it, and when that evidence counts as evaluated. */
 @Tag("service")
 class EvidenceTest {
-    static StoreFixture store;
-
-    @BeforeAll
-    static void migrate() {
-        store = StoreFixture.shared();
-    }
-
-    @AfterAll
-    static void close() {
-        store.close();
-    }
+    @AutoClose
+    private static final StoreFixture store = StoreFixture.shared();
 
     @ParameterizedTest
     @CsvSource({

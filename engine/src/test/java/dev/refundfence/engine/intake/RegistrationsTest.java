@@ -9,7 +9,6 @@ import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.RejectionCode;
 import dev.refundfence.refund.ValidPaymentRequest;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,12 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("service")
 class RegistrationsTest {
     @AutoClose
-    private static StoreFixture store;
-
-    @BeforeAll
-    static void open() {
-        store = StoreFixture.shared();
-    }
+    private static final StoreFixture store = StoreFixture.shared();
 
     @ParameterizedTest
     @ValueSource(strings = {"XXX", "XTS", "XAU", "USN", "DEM", "RUR", "VEF"})

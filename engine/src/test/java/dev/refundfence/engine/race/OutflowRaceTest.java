@@ -9,7 +9,6 @@ import dev.refundfence.engine.report.ConsistencyCheck;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,12 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class OutflowRaceTest {
 
     @AutoClose
-    private static StoreFixture store;
-
-    @BeforeAll
-    static void migrate() {
-        store = StoreFixture.shared();
-    }
+    private static final StoreFixture store = StoreFixture.shared();
 
     private record End(Map<Step, String> answers, List<String> facts) {}
 

@@ -38,8 +38,7 @@ import dev.refundfence.refund.ValidRefundRequest;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -47,17 +46,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Performs every transition of the state machine on a real database. The switch has no default, so a new cause needs a case here. */
 @Tag("service")
 class TransitionsTest {
-    static StoreFixture store;
-
-    @BeforeAll
-    static void migrate() {
-        store = StoreFixture.shared();
-    }
-
-    @AfterAll
-    static void close() {
-        store.close();
-    }
+    @AutoClose
+    private static final StoreFixture store = StoreFixture.shared();
 
     static Stream<RefundTransitions.Row> rows() {
         return RefundTransitions.rows().stream();

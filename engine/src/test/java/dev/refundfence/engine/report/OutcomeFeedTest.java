@@ -16,8 +16,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.jooq.DSLContext;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -25,19 +24,10 @@ import org.junit.jupiter.api.Test;
 /** The feed lists every outcome, or says that it cannot. */
 @Tag("service")
 class OutcomeFeedTest {
-    private static StoreFixture store;
+    @AutoClose
+    private static final StoreFixture store = StoreFixture.shared();
 
     private final OutcomeFeed feed = store.engine.outcomeFeed;
-
-    @BeforeAll
-    static void open() {
-        store = StoreFixture.shared();
-    }
-
-    @AfterAll
-    static void close() {
-        store.close();
-    }
 
     @BeforeEach
     void deleteEvents() {

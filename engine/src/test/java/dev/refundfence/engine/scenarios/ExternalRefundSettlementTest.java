@@ -12,8 +12,7 @@ import dev.refundfence.provider.ReportedRefund.Status;
 import dev.refundfence.refund.RefundState;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -22,7 +21,9 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class ExternalRefundSettlementTest {
     private static final AtomicInteger NUMBER = new AtomicInteger();
-    private static StoreFixture store;
+
+    @AutoClose
+    private static final StoreFixture store = StoreFixture.shared();
 
     private boolean silent;
 
@@ -33,16 +34,6 @@ class ExternalRefundSettlementTest {
         }
     };
     private final OnePayment books = new OnePayment(store, provider);
-
-    @BeforeAll
-    static void open() {
-        store = StoreFixture.shared();
-    }
-
-    @AfterAll
-    static void close() {
-        store.close();
-    }
 
     @Test
     void provider_lookup_corrects_wrong_payment_and_amount_in_settlement_file() {

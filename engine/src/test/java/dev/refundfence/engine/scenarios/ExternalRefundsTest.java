@@ -26,8 +26,7 @@ import dev.refundfence.refund.Fence;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -36,7 +35,9 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class ExternalRefundsTest {
     private static final AtomicInteger NUMBER = new AtomicInteger();
-    private static StoreFixture store;
+
+    @AutoClose
+    private static final StoreFixture store = StoreFixture.shared();
 
     private final List<String> asked = new ArrayList<>();
     private ProviderGateway.ProviderResult scripted;
@@ -56,16 +57,6 @@ class ExternalRefundsTest {
         }
     };
     private final OnePayment books = new OnePayment(store, provider);
-
-    @BeforeAll
-    static void open() {
-        store = StoreFixture.shared();
-    }
-
-    @AfterAll
-    static void close() {
-        store.close();
-    }
 
     @Test
     void dashboard_refund_reduces_balance_until_provider_confirms_it_failed() {

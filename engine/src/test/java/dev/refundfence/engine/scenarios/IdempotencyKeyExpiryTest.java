@@ -15,8 +15,7 @@ import dev.refundfence.refund.ClaimResult;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -27,20 +26,11 @@ import org.junit.jupiter.api.Test;
 @Tag("service")
 @Tag("slow")
 class IdempotencyKeyExpiryTest {
-    static StoreFixture store;
+    @AutoClose
+    private static final StoreFixture store = StoreFixture.shared();
 
     private final ScriptedGateway provider = new ScriptedGateway();
     private final Worker worker = new Worker(store.pool, provider);
-
-    @BeforeAll
-    static void migrate() {
-        store = StoreFixture.shared();
-    }
-
-    @AfterAll
-    static void close() {
-        store.close();
-    }
 
     @Test
     void refund_needs_review_instead_of_resend_once_idempotency_key_expires() {

@@ -18,8 +18,7 @@ import dev.refundfence.provider.ProviderOutcome.Unknown;
 import dev.refundfence.provider.Response;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.RefundState;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -27,7 +26,9 @@ import org.junit.jupiter.api.Test;
 @Tag("service")
 @Tag("slow")
 class LateEvidenceTest {
-    static StoreFixture store;
+    @AutoClose
+    private static final StoreFixture store = StoreFixture.shared();
+
     private final ScriptedGateway provider = new ScriptedGateway();
     private final Worker worker = new Worker(store.pool, provider);
     private final Fence first = store.newClaim();
@@ -35,16 +36,6 @@ class LateEvidenceTest {
     private final String payment = store.rows.job(job).getPaymentId();
     private final Succeeded success = StoreFixture.succeeded(first);
     private final Failed failure = new Failed(success.providerRefundId(), "account_closed");
-
-    @BeforeAll
-    static void migrate() {
-        store = StoreFixture.shared();
-    }
-
-    @AfterAll
-    static void close() {
-        store.close();
-    }
 
     @Test
     void trusted_webhook_completes_refund_without_provider_call() {

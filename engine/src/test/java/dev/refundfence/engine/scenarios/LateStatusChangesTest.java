@@ -232,7 +232,7 @@ class LateStatusChangesTest extends ReadablePayment {
     }
 
     @ParameterizedTest
-    @CsvSource({"event, true", "file, true", "file, false"})
+    @CsvSource({"event, true", "event, false", "file, true", "file, false"})
     void operator_is_alerted_if_caller_reports_chargeback_for_won_dispute(String source, boolean winFirst) {
         Runnable win = source.equals("event")
                 ? () -> books.inbox.store(books.source(), dispute(Dispute.Status.WON))

@@ -28,8 +28,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,7 +39,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("slow")
 class OutflowLookupTest {
     private static final AtomicInteger NUMBER = new AtomicInteger();
-    private static StoreFixture store;
+
+    @AutoClose
+    private static final StoreFixture store = StoreFixture.shared();
 
     private final List<LookupWay> asked = new ArrayList<>();
     private List<LookupWay> ways = DashboardProvider.CONTRACT.lookup().ways();
@@ -82,16 +83,6 @@ class OutflowLookupTest {
     };
     private boolean listHidesAll;
     private final OnePayment books = new OnePayment(store, provider).register();
-
-    @BeforeAll
-    static void open() {
-        store = StoreFixture.shared();
-    }
-
-    @AfterAll
-    static void close() {
-        store.close();
-    }
 
     @ParameterizedTest
     @EnumSource(names = {"PROVIDER_ID", "LIST_BY_PAYMENT", "MERCHANT_REFERENCE"})

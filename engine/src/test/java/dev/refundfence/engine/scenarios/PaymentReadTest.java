@@ -26,9 +26,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,7 +38,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("slow")
 class PaymentReadTest {
     private static final AtomicInteger NUMBER = new AtomicInteger();
-    private static StoreFixture store;
+
+    @AutoClose
+    private static final StoreFixture store = StoreFixture.shared();
 
     /** For each read, the refunded total in our records. */
     private final List<Long> reads = new ArrayList<>();
@@ -76,16 +77,6 @@ class PaymentReadTest {
         }
     };
     private final OnePayment books = new OnePayment(store, provider).register();
-
-    @BeforeAll
-    static void open() {
-        store = StoreFixture.shared();
-    }
-
-    @AfterAll
-    static void close() {
-        store.close();
-    }
 
     @AfterEach
     void resume() {

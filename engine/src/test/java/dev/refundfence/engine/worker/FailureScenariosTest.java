@@ -28,8 +28,7 @@ import dev.refundfence.sql.CommitUnknownException;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,7 +40,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @Tag("service")
 class FailureScenariosTest {
-    static StoreFixture store;
+    @AutoClose
+    private static final StoreFixture store = StoreFixture.shared();
 
     private final ScriptedGateway provider = new ScriptedGateway();
     private final LossyDataSource database = new LossyDataSource(store.pool);
@@ -49,16 +49,6 @@ class FailureScenariosTest {
     private final Worker old = new Worker(database.dataSource(), provider);
 
     private final Worker successor = new Worker(store.pool, provider);
-
-    @BeforeAll
-    static void migrate() {
-        store = StoreFixture.shared();
-    }
-
-    @AfterAll
-    static void close() {
-        store.close();
-    }
 
     /** Starts a send that the provider pays, and stalls its worker before the response is stored. */
     private Paused<ProviderOutcome> sendAndStall(Fence fence) {

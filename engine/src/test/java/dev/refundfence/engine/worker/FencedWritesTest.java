@@ -33,8 +33,7 @@ import dev.refundfence.refund.RefundStatus;
 import dev.refundfence.refund.WriteResult;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,17 +42,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 @Tag("service")
 class FencedWritesTest {
-    static StoreFixture store;
-
-    @BeforeAll
-    static void migrate() {
-        store = StoreFixture.shared();
-    }
-
-    @AfterAll
-    static void close() {
-        store.close();
-    }
+    @AutoClose
+    private static final StoreFixture store = StoreFixture.shared();
 
     /** The four decisions, each with a response that leads to it. */
     enum Write {

@@ -24,9 +24,8 @@ import dev.refundfence.sql.CommitUnknownException;
 import java.time.Duration;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -36,25 +35,16 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 @Tag("service")
 class ProviderCallTest {
-    static StoreFixture store;
+    @AutoClose
+    private static final StoreFixture store = StoreFixture.shared();
 
     private final ScriptedGateway provider = new ScriptedGateway();
     private final LossyDataSource database = new LossyDataSource(store.pool);
     private final Worker worker = new Worker(database.dataSource(), provider);
 
-    @BeforeAll
-    static void migrate() {
-        store = StoreFixture.shared();
-    }
-
     @AfterEach
     void resume() {
         store.rows.resumeSends();
-    }
-
-    @AfterAll
-    static void close() {
-        store.close();
     }
 
     @Test

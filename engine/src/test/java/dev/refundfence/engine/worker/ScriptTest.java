@@ -29,8 +29,7 @@ import java.util.function.LongFunction;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.jooq.impl.DSL;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -48,17 +47,8 @@ class ScriptTest {
     private static final Long ONE = Long.getLong("scripts.seed");
     private static final long ORDINARY_SEEDS = 1;
 
-    private static StoreFixture store;
-
-    @BeforeAll
-    static void open() {
-        store = StoreFixture.shared();
-    }
-
-    @AfterAll
-    static void close() {
-        store.close();
-    }
+    @AutoClose
+    private static final StoreFixture store = StoreFixture.shared();
 
     @Test
     void random_operations_give_same_result_in_database_and_in_memory_model() {

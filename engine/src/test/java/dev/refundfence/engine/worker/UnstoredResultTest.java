@@ -17,28 +17,19 @@ import dev.refundfence.refund.WriteResult;
 import dev.refundfence.sql.DatabaseFailedException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The database becomes unavailable during a provider call. */
 @Tag("service")
 class UnstoredResultTest {
-    static StoreFixture store;
+    @AutoClose
+    private static final StoreFixture store = StoreFixture.shared();
+
     private final ScriptedGateway provider = new ScriptedGateway();
     private final LossyDataSource database = new LossyDataSource(store.pool);
     private final Worker worker = new Worker(database.dataSource(), provider);
-
-    @BeforeAll
-    static void migrate() {
-        store = StoreFixture.shared();
-    }
-
-    @AfterAll
-    static void close() {
-        store.close();
-    }
 
     @Test
     void worker_stores_the_provider_response_before_it_completes_the_refund() {

@@ -18,8 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -31,17 +30,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class OutboxTest {
     private static final Duration LEASE = Duration.ofSeconds(30);
 
-    static StoreFixture store;
-
-    @BeforeAll
-    static void migrate() {
-        store = StoreFixture.shared();
-    }
-
-    @AfterAll
-    static void close() {
-        store.close();
-    }
+    @AutoClose
+    private static final StoreFixture store = StoreFixture.shared();
 
     private final EventOutbox outbox = store.engine.eventOutbox;
 
