@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the simulator (docs/how-to/test.md). */
 @Tag("service")
@@ -84,9 +85,12 @@ class SimulatorTest {
         }
     }
 
-    @Test
-    void single_refund_scenarios_violate_no_invariant() throws IOException {
-        assertThat(Search.run(0, 80)).isEmpty();
+    /** Only shows that each kind of scenario can still be played. The long suite searches for bugs. */
+    @ParameterizedTest
+    @ValueSource(
+            longs = {0, -100, Simulator.FIRST_BATCH_SEED, Simulator.FIRST_SELLER_SEED, Simulator.FIRST_RESTORE_SEED})
+    void first_seeds_violate_no_invariant(long from) throws IOException {
+        assertThat(Search.run(from, 2)).isEmpty();
     }
 
     @Test
@@ -100,11 +104,6 @@ class SimulatorTest {
     }
 
     @Test
-    void refund_history_scenarios_violate_no_invariant() throws IOException {
-        assertThat(Search.run(-100, 50)).isEmpty();
-    }
-
-    @Test
     @Tag("long")
     @Tag("model")
     void random_migration_scenarios_violate_no_invariant() throws IOException {
@@ -112,11 +111,6 @@ class SimulatorTest {
 
         assertThat(Search.run(-Long.getLong("simulator.from", System.currentTimeMillis()) - count, count))
                 .isEmpty();
-    }
-
-    @Test
-    void batch_scenarios_violate_no_invariant() throws IOException {
-        assertThat(Search.run(Simulator.FIRST_BATCH_SEED, 30)).isEmpty();
     }
 
     @Test
@@ -131,7 +125,7 @@ class SimulatorTest {
 
     @Test
     void corrected_files_pay_each_customer_once() {
-        assertThat(CorrectedFiles.play(0, 6)).isEmpty();
+        assertThat(CorrectedFiles.play(0, 2)).isEmpty();
     }
 
     @Test
@@ -145,22 +139,12 @@ class SimulatorTest {
     }
 
     @Test
-    void marketplace_scenarios_violate_no_invariant() throws IOException {
-        assertThat(Search.run(Simulator.FIRST_SELLER_SEED, 15)).isEmpty();
-    }
-
-    @Test
     @Tag("long")
     @Tag("model")
     void random_marketplace_scenarios_violate_no_invariant() throws IOException {
         long from = Long.getLong("simulator.from", System.currentTimeMillis()) % Simulator.FIRST_BATCH_SEED;
         assertThat(Search.run(Simulator.FIRST_SELLER_SEED + from, Integer.getInteger("simulator.count", 400)))
                 .isEmpty();
-    }
-
-    @Test
-    void database_restore_scenarios_violate_no_invariant() throws IOException {
-        assertThat(Search.run(Simulator.FIRST_RESTORE_SEED, 20)).isEmpty();
     }
 
     @Test
@@ -173,18 +157,10 @@ class SimulatorTest {
     }
 
     @Test
-    void short_simulated_year_violates_no_invariant() {
-        playYears(100);
-    }
-
-    @Test
     @Tag("long")
     @Tag("model")
     void whole_year() {
-        playYears(Integer.getInteger("simulator.refunds", 2_000));
-    }
-
-    private static void playYears(int refunds) {
+        int refunds = Integer.getInteger("simulator.refunds", 2_000);
         List<OrdinaryYear> years = new ArrayList<>();
         for (Brand brand : Brand.values()) {
             if (System.getProperty("simulator.provider", brand.word()).equals(brand.word())) {

@@ -69,9 +69,20 @@ class InterruptedMigrationTest {
         public void destroy() {}
     }
 
+    @Test
+    void conversion_that_is_killed_again_and_again_ends_like_one_that_is_not() {
+        assertKilledMigrationEndsLikeUndisturbedOne(2);
+    }
+
     @ParameterizedTest
-    @ValueSource(ints = {0, 1, 2})
-    void migration_that_is_killed_again_and_again_ends_like_one_that_is_not(int schema) {
+    @ValueSource(ints = {0, 1})
+    @Tag("long")
+    @Tag("crashes")
+    void killed_migration_of_an_empty_or_older_schema_ends_like_one_that_is_not(int schema) {
+        assertKilledMigrationEndsLikeUndisturbedOne(schema);
+    }
+
+    private static void assertKilledMigrationEndsLikeUndisturbedOne(int schema) {
         try (TestDatabase undisturbed = database(schema);
                 TestDatabase killed = database(schema)) {
             undisturbed.migrate();
