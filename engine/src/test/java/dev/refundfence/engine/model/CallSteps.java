@@ -12,7 +12,7 @@ final class CallSteps {
         this.setting = setting;
     }
 
-    void offer(World world, int i, Choices<World> choices) {
+    void offer(World world, int i, Choices choices) {
         switch (world.workers[i].phase) {
             case HOLDING -> offerBeginCall(world, i, choices);
             case CALLING -> call(world, i, choices);
@@ -20,7 +20,7 @@ final class CallSteps {
         }
     }
 
-    private void offerBeginCall(World world, int i, Choices<World> choices) {
+    private void offerBeginCall(World world, int i, Choices choices) {
         String rejection = rejection(world, world.workers[i]);
         choices.step(() -> choices.name(i) + " runs begin-call: " + rejection, next -> begin(next, i));
         if (rejection.equals("begun")) {
@@ -127,7 +127,7 @@ final class CallSteps {
     }
 
     /** Makes at most one exchange. The lease may have ended meanwhile, which does not stop the request. */
-    private void call(World world, int i, Choices<World> choices) {
+    private void call(World world, int i, Choices choices) {
         Worker worker = world.workers[i];
         if (worker.kind != ClaimKind.SEND && !setting.contract().hasLookup()) {
             choices.step(
@@ -156,7 +156,7 @@ final class CallSteps {
         }
     }
 
-    private void lookUp(World world, int i, Choices<World> choices) {
+    private void lookUp(World world, int i, Choices choices) {
         CallOutcome outcome = world.provider.lookedUp();
         choices.step(
                 () -> choices.name(i) + " looks the refund up: " + outcome.word(),
@@ -167,7 +167,7 @@ final class CallSteps {
                 next -> next.workers[i].receives(CallOutcome.UNKNOWN));
     }
 
-    private void send(World world, int i, Choices<World> choices) {
+    private void send(World world, int i, Choices choices) {
         boolean evaluated = world.provider.evaluates(setting.keyOf(world.workers[i]), setting.contract());
         arrives(world, i, Verdict.EXECUTE, choices);
         if (evaluated && setting.has(Fault.PENDING) && world.provider.refund == Refund.NONE) {
@@ -192,7 +192,7 @@ final class CallSteps {
     }
 
     /** The request reaches the provider. Network delay needs no step of its own: it is equivalent to a slow worker. */
-    private void arrives(World world, int i, Verdict verdict, Choices<World> choices) {
+    private void arrives(World world, int i, Verdict verdict, Choices choices) {
         choices.step(
                 () -> choices.name(i) + " sends the refund and receives: " + preview(world, i, verdict),
                 next -> next.workers[i].receives(receive(next, i, verdict)));

@@ -5,16 +5,14 @@ import java.util.function.Supplier;
 
 /**
  * Receives the steps that are possible in a state. Descriptions are lazy, because a search rarely needs them.
- *
- * @param <W> the model's state
  */
-interface Choices<W> {
+interface Choices {
 
     /** Offers a step that needs no fault. */
-    void step(Supplier<String> description, Consumer<W> effect);
+    void step(Supplier<String> description, Consumer<World> effect);
 
     /** Offers a step that is possible only if {@code fault} is enabled. */
-    void fault(Fault fault, Supplier<String> description, Consumer<W> effect);
+    void fault(Fault fault, Supplier<String> description, Consumer<World> effect);
 
     /** The worker's name in step descriptions. */
     String name(int worker);

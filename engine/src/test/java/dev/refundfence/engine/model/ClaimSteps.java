@@ -11,7 +11,7 @@ final class ClaimSteps {
         this.setting = setting;
     }
 
-    void offer(World world, int i, Choices<World> choices) {
+    void offer(World world, int i, Choices choices) {
         switch (world.workers[i].phase) {
             case IDLE -> offerNew(world, i, choices);
             case UNCERTAIN -> offerRepeat(i, choices);
@@ -19,14 +19,14 @@ final class ClaimSteps {
         }
     }
 
-    private void offerNew(World world, int i, Choices<World> choices) {
+    private void offerNew(World world, int i, Choices choices) {
         if (world.run == DispatcherSteps.Run.AWAKE && world.job.isClaimable() && hasClaimsLeft(world)) {
             offerClaim(kindOfNext(world), world, i, choices);
         }
     }
 
     /** After an unacknowledged COMMIT the worker does not know whether the claim exists, so both cases are offered. */
-    private void offerClaim(ClaimKind kind, World world, int i, Choices<World> choices) {
+    private void offerClaim(ClaimKind kind, World world, int i, Choices choices) {
         int id = world.freshClaimId();
         int attempt = world.job.attempt + 1;
         choices.step(() -> choices.name(i) + describeClaim(world, attempt, kind), next -> claim(next, i, id));
@@ -47,7 +47,7 @@ final class ClaimSteps {
                 });
     }
 
-    private void offerRepeat(int i, Choices<World> choices) {
+    private void offerRepeat(int i, Choices choices) {
         choices.step(() -> choices.name(i) + " repeats its claim", next -> repeat(next, i));
         if (!setting.keeps(Guard.CALL_ONLY_WHEN_PROVEN)) {
             choices.step(() -> choices.name(i) + " continues as if its claim had been committed", next -> {

@@ -10,7 +10,7 @@ final class CrashSteps {
         this.setting = setting;
     }
 
-    void offer(World world, int i, Choices<World> choices) {
+    void offer(World world, int i, Choices choices) {
         Worker worker = world.workers[i];
         if (worker.phase != Worker.Phase.IDLE) {
             crash(world, i, choices);
@@ -22,7 +22,7 @@ final class CrashSteps {
     }
 
     /** A crash erases the worker's memory. A request that it has already sent may still arrive. */
-    private void crash(World world, int i, Choices<World> choices) {
+    private void crash(World world, int i, Choices choices) {
         Worker worker = world.workers[i];
         choices.fault(Fault.CRASH, () -> choices.name(i) + " crashes", next -> next.workers[i].forget());
         choices.fault(
@@ -50,7 +50,7 @@ final class CrashSteps {
     }
 
     /** A timeout does not stop the first execution, so both continue under one claim id. */
-    private void copy(Worker worker, int i, Choices<World> choices) {
+    private void copy(Worker worker, int i, Choices choices) {
         choices.fault(
                 Fault.COPY,
                 () -> choices.name(1 - i) + " runs the whole workflow task of " + choices.name(i)

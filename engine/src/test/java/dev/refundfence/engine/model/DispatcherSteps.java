@@ -19,7 +19,7 @@ record DispatcherSteps(Setting setting) {
         }
     }
 
-    void offer(World world, Choices<World> choices) {
+    void offer(World world, Choices choices) {
         switch (world.run) {
             case AWAKE -> {
                 choices.fault(
@@ -41,7 +41,7 @@ record DispatcherSteps(Setting setting) {
     }
 
     /** The dispatcher detects a stuck run by an admission that runs out. The run's worker may still continue at any later time. */
-    private void stuck(World world, Choices<World> choices) {
+    private void stuck(World world, Choices choices) {
         if (finds(world) && world.run == Run.STUCK) {
             choices.step(
                     () -> "the dispatcher signals the run, which does not react",

@@ -13,7 +13,7 @@ final class EnvironmentSteps {
         this.setting = setting;
     }
 
-    void offer(World world, Choices<World> choices) {
+    void offer(World world, Choices choices) {
         time(world, choices);
         waits(world, choices);
         delayedRequests(world, choices);
@@ -21,7 +21,7 @@ final class EnvironmentSteps {
         events(world, choices);
     }
 
-    private void time(World world, Choices<World> choices) {
+    private void time(World world, Choices choices) {
         Job job = world.job;
         if (job.claimId != 0 && !job.leaseOver) {
             choices.step(() -> "the lease expires", next -> {
@@ -61,7 +61,7 @@ final class EnvironmentSteps {
         stall(world);
     }
 
-    private static void waits(World world, Choices<World> choices) {
+    private static void waits(World world, Choices choices) {
         Job job = world.job;
         if (job.claimId != 0 && !job.claimOld && !job.leaseOver && !world.rows[job.attempt].called) {
             choices.fault(Fault.OLD_CLAIM, () -> "the claim becomes too old for its call", next -> {
@@ -99,7 +99,7 @@ final class EnvironmentSteps {
     }
 
     /** A delayed request arrives once or is lost. No worker waits for its response. */
-    private void delayedRequests(World world, Choices<World> choices) {
+    private void delayedRequests(World world, Choices choices) {
         if (world.provider.wireIsEmpty()) {
             return;
         }
@@ -116,7 +116,7 @@ final class EnvironmentSteps {
     }
 
     /** Returns of a second refund, or of money paid twice, are left out: they add no new case. */
-    private static void refund(World world, Choices<World> choices) {
+    private static void refund(World world, Choices choices) {
         if (world.provider.refund == Refund.PENDING) {
             choices.step(() -> "the provider finishes the pending refund", next -> {
                 next.provider.refund = Refund.DONE;
@@ -145,7 +145,7 @@ final class EnvironmentSteps {
     }
 
     /** A proof may arrive at any time after the fact, even if the refund has changed since. A hint may arrive at any time. */
-    private void events(World world, Choices<World> choices) {
+    private void events(World world, Choices choices) {
         Refund refund = world.provider.refund;
         boolean anew = world.provider.anew;
         if (refund == Refund.RETURNED || (refund == Refund.DONE && !anew)) {
@@ -161,7 +161,7 @@ final class EnvironmentSteps {
         }
     }
 
-    private void offerEvent(World world, Fault fault, Event event, Choices<World> choices) {
+    private void offerEvent(World world, Fault fault, Event event, Choices choices) {
         boolean seen = (world.events & event.bit()) != 0;
         if (!seen) {
             choices.fault(

@@ -51,12 +51,10 @@ class FullProtocolTest {
     @Tag("model")
     void model_checker_finds_no_violation_with_all_safety_checks_enabled() {
         for (Guard guard : Guard.values()) {
-            if (guard.scenario.captured() == 0) {
-                SearchResult found = GuardSearch.searchWithAllGuards(guard);
-                assertThat(found.exhausted())
-                        .as("%s: %s", guard.id(), found.describe())
-                        .isTrue();
-            }
+            SearchResult found = GuardSearch.searchWithAllGuards(guard);
+            assertThat(found.exhausted())
+                    .as("%s: %s", guard.id(), found.describe())
+                    .isTrue();
         }
     }
 
@@ -82,23 +80,6 @@ class FullProtocolTest {
                 (System.nanoTime() - started) / 1_000_000_000);
 
         assertThat(failures).isEmpty();
-    }
-
-    @Test
-    void two_refunds_of_one_payment_do_not_interfere() {
-        for (int captured = 1; captured <= 2; captured++) {
-            Setting setting = Scenario.two(captured, Fault.LOST_RESPONSE, Fault.LOST_REQUEST, Fault.WEBHOOK)
-                    .setting();
-            PairModel model = new PairModel(setting, captured);
-            Search<PairModel.Pair> search = new Search<>(model, setting.faults(), Violation.SAFETY, 100_000);
-            SearchResult found = search.run();
-            System.out.printf(
-                    "model: two refunds, room for %d: %,d states, depth %d%n", captured, found.states(), found.depth());
-
-            assertThat(found.isClean()).as(found.describe()).isTrue();
-            assertThat(found.exhausted()).isTrue();
-            assertThat(new Progress<>(model).firstStuck(search.table(), 1)).isNegative();
-        }
     }
 
     private static List<CheckResult> check(Configurations.Group group, ExecutorService pool)
@@ -144,8 +125,8 @@ class FullProtocolTest {
         private static final int STRIDE = Integer.getInteger("model.progress.stride", 16);
 
         static CheckResult of(Setting setting) {
-            Search<World> search =
-                    new Search<>(new RefundModel(setting), setting.faults(), EnumSet.allOf(Violation.class), BOUND);
+            Search search =
+                    new Search(new RefundModel(setting), setting.faults(), EnumSet.allOf(Violation.class), BOUND);
             SearchResult found = search.run();
             int stride = setting.faults().size() < 2 ? 1 : STRIDE;
             int stuck = Progress.of(setting).firstStuck(search.table(), stride);

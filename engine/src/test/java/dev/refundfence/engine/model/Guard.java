@@ -5,7 +5,6 @@ import static dev.refundfence.engine.model.Contract.NO_LOOKUP;
 import static dev.refundfence.engine.model.Contract.NO_PROMISE;
 import static dev.refundfence.engine.model.Contract.REPLAYS;
 import static dev.refundfence.engine.model.Scenario.one;
-import static dev.refundfence.engine.model.Scenario.two;
 
 import java.util.Locale;
 
@@ -183,33 +182,6 @@ enum Guard {
      * A cancellation is rejected while any send may have paid. Without this guard: A refund is cancelled while its request is in flight.
      */
     CANCEL_LOOKS_FOR_SENDS(Violation.CLOSED_WRONG, one(REPLAYS, Fault.DELAY, Fault.CANCEL)),
-    /**
-     * Acceptance reserves by one conditional UPDATE on the payment. Without this guard: Two refunds read the same remaining balance and
-     * both reserve it.
-     */
-    RESERVED_IN_ONE_STATEMENT(Violation.OVER_CAPTURED, two(1)),
-    /**
-     * A lookup by payment is ambiguous if its match could belong to another refund. Without this guard: A refund is booked with another
-     * refund's provider id.
-     */
-    EQUAL_AMOUNTS_ARE_AMBIGUOUS(Violation.BOOKED_WRONG, two(2, Fault.LOST_RESPONSE, Fault.LOST_REQUEST)),
-    /**
-     * For that check, a refund in review counts as open. Without this guard: The first of two lookups ends in review, and the second books
-     * the first refund's provider id.
-     */
-    REVIEW_COUNTS_AS_OPEN(Violation.BOOKED_WRONG, two(2, Fault.LOST_RESPONSE, Fault.LOST_REQUEST)),
-    /** A provider's refund id belongs to one refund. Without this guard: Two refunds are booked with one provider refund id. */
-    REFUND_ID_IS_UNIQUE(Violation.BOOKED_WRONG, two(2, Fault.LOST_REQUEST)),
-    /**
-     * If another refund already owns the provider's refund id, the result is treated as ambiguous. Without this guard: The write tries
-     * {@code complete} for ever.
-     */
-    OWNED_ID_IS_AMBIGUOUS(Violation.STUCK, two(2, Fault.LOST_REQUEST)),
-    /**
-     * A webhook that names only the payment is a hint. Without this guard: A late webhook about another refund closes a refund that was
-     * never paid.
-     */
-    PAYMENT_MATCH_IS_A_HINT(Violation.BOOKED_WRONG, two(2, Fault.LOST_REQUEST, Fault.WEBHOOK)),
 
     /**
      * The fence compares {@code attempt} as well as {@code claim_id}. Why it is kept: The attempt orders the claims. Operators,

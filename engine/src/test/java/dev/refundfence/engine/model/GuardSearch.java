@@ -15,40 +15,34 @@ final class GuardSearch {
     static SearchResult counterexample(Guard guard) {
         Setting setting = guard.scenario.setting().without(guard);
         if (guard.violation == Violation.STUCK) {
-            PairModel pair = new PairModel(setting, guard.scenario.captured());
-            return guard.scenario.captured() == 0
-                    ? stuck(new RefundModel(setting), Progress.of(setting), setting)
-                    : stuck(pair, new Progress<>(pair), setting);
+            return stuck(setting);
         }
         Set<Violation> wanted = guard.violation == Violation.NONE ? Violation.SAFETY : EnumSet.of(guard.violation);
-        return guard.scenario.captured() == 0
-                ? search(new RefundModel(setting), setting, wanted).run()
-                : search(new PairModel(setting, guard.scenario.captured()), setting, wanted)
-                        .run();
+        return search(setting, wanted).run();
     }
 
-    /** Searches the guard's scenario with all guards in place. For scenarios with one refund only. */
+    /** Searches the guard's scenario with all guards in place. */
     static SearchResult searchWithAllGuards(Guard guard) {
         Setting setting = guard.scenario.setting();
-        return search(new RefundModel(setting), setting, EnumSet.allOf(Violation.class))
+        return search(setting, EnumSet.allOf(Violation.class))
                 .run();
     }
 
     /** Searches {@code base} for safety violations without the guard. */
     static SearchResult safetyWithout(Guard guard, Setting base) {
         Setting setting = base.without(guard);
-        return search(new RefundModel(setting), setting, Violation.SAFETY).run();
+        return search(setting, Violation.SAFETY).run();
     }
 
-    private static <W> Search<W> search(Model<W> model, Setting setting, Set<Violation> wanted) {
-        return new Search<>(model, setting.faults(), wanted, BOUND);
+    private static Search search(Setting setting, Set<Violation> wanted) {
+        return new Search(new RefundModel(setting), setting.faults(), wanted, BOUND);
     }
 
     /** States are numbered breadth first, so the first stuck state is the nearest one. */
-    private static <W> SearchResult stuck(Model<W> model, Progress<W> progress, Setting setting) {
-        Search<W> search = search(model, setting, EnumSet.noneOf(Violation.class));
+    private static SearchResult stuck(Setting setting) {
+        Search search = search(setting, EnumSet.noneOf(Violation.class));
         SearchResult all = search.run();
-        int stuck = progress.firstStuck(search.table(), 1);
+        int stuck = Progress.of(setting).firstStuck(search.table(), 1);
         List<String> steps = stuck < 0 ? List.of() : search.steps(stuck);
         Violation violation = stuck < 0 ? Violation.NONE : Violation.STUCK;
         return new SearchResult(all.states(), steps.size(), Duration.ZERO, false, violation, steps);

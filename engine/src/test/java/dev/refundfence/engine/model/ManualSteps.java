@@ -15,7 +15,7 @@ final class ManualSteps {
         this.setting = setting;
     }
 
-    void offer(World world, Choices<World> choices) {
+    void offer(World world, Choices choices) {
         cancel(world, choices);
         if (!world.operator.looked && new ResolutionRules(setting, world).isOwed() && world.operator.acts < ACTS) {
             choices.fault(Fault.OPERATOR, () -> "an operator looks at the refund" + describeView(world), this::look);
@@ -26,7 +26,7 @@ final class ManualSteps {
     }
 
     /** A cancellation requires, under the lock, that the refund is idle and no send can have paid it. */
-    private void cancel(World world, Choices<World> choices) {
+    private void cancel(World world, Choices choices) {
         boolean unpaid = !world.maySendHavePaid() || !setting.keeps(Guard.CANCEL_LOOKS_FOR_SENDS);
         if (isIdleAndUnreported(world) && unpaid) {
             choices.fault(Fault.CANCEL, () -> "the customer cancels the refund", next -> {
@@ -77,7 +77,7 @@ final class ManualSteps {
     }
 
     /** Resolutions that the database would reject change nothing, so they are not offered. */
-    private void act(World world, Choices<World> choices) {
+    private void act(World world, Choices choices) {
         choices.fault(Fault.OPERATOR, () -> "the operator leaves without acting", next -> next.operator.reset());
         Operator operator = world.operator;
         offer(world, Resolution.LOOK_UP_AGAIN, "decides: look up again", choices);
@@ -90,7 +90,7 @@ final class ManualSteps {
         }
     }
 
-    private void offer(World world, Resolution resolution, String description, Choices<World> choices) {
+    private void offer(World world, Resolution resolution, String description, Choices choices) {
         Operator operator = world.operator;
         var seen = new Operation.Version(operator.seen, operator.attempt, operator.observations, false);
         var resolving = new Operation.Resolve(seen, resolution, operator.sawAnew);

@@ -7,29 +7,27 @@ import java.util.function.Supplier;
 
 /**
  * Checks progress (I9) in a simple form: from a given state, some sequence of steps without faults closes the refund or moves it to review.
- *
- * @param <W> the model's state
  */
-final class Progress<W> {
+final class Progress {
     private static final int MAX_STATES = 200_000;
 
-    private final Model<W> model;
+    private final RefundModel model;
     private final Codec codec = new Codec();
-    private final W current;
-    private final W next;
+    private final World current;
+    private final World next;
     /** States already known to reach rest, cached so that no path is searched twice. */
     private final StateTable reachesRest = new StateTable();
 
     /** Creates a checker. {@code model} should allow more claims than the search whose states are checked. */
-    Progress(Model<W> model) {
+    Progress(RefundModel model) {
         this.model = model;
         this.current = model.initial();
         this.next = model.initial();
     }
 
     /** A checker for a search with this setting. It allows extra claims, because faults may have used up the usual ones. */
-    static Progress<World> of(Setting setting) {
-        return new Progress<>(new RefundModel(setting.withClaims(World.ATTEMPTS)));
+    static Progress of(Setting setting) {
+        return new Progress(new RefundModel(setting.withClaims(World.ATTEMPTS)));
     }
 
     /** Checks every {@code stride}-th state and returns the first that cannot reach rest; -1 if there is none. */
@@ -55,7 +53,7 @@ final class Progress<W> {
     }
 
     /** Searches depth first, because a path to rest is short if one exists. */
-    private final class DepthFirstSearch implements Choices<W> {
+    private final class DepthFirstSearch implements Choices {
         private final StateTable visited = new StateTable();
         private final Deque<Integer> open = new ArrayDeque<>();
         private int parent;
@@ -89,14 +87,14 @@ final class Progress<W> {
         }
 
         @Override
-        public void step(Supplier<String> description, Consumer<W> effect) {
+        public void step(Supplier<String> description, Consumer<World> effect) {
             model.read(next, codec, visited.words(), visited.offset(parent));
             effect.accept(next);
             visit(parent);
         }
 
         @Override
-        public void fault(Fault fault, Supplier<String> description, Consumer<W> effect) {}
+        public void fault(Fault fault, Supplier<String> description, Consumer<World> effect) {}
 
         @Override
         public String name(int worker) {

@@ -319,9 +319,9 @@ final class RandomWalk {
                 || step.description().get().matches("the (lease expires|Retry-After passes)");
     }
 
-    private List<Step> steps(Consumer<Choices<World>> offer) {
+    private List<Step> steps(Consumer<Choices> offer) {
         List<Step> steps = new ArrayList<>();
-        offer.accept(new Choices<>() {
+        offer.accept(new Choices() {
             @Override
             public void step(Supplier<String> description, Consumer<World> effect) {
                 steps.add(new Step(description, effect, null));

@@ -4,7 +4,7 @@ import dev.refundfence.engine.model.Provider.Refund;
 import dev.refundfence.refund.RefundState;
 
 /** Models one refund and every actor that can change it. */
-final class RefundModel implements Model<World> {
+final class RefundModel {
     private final Contract contract;
     private final ClaimSteps claims;
     private final CallSteps calls;
@@ -25,30 +25,27 @@ final class RefundModel implements Model<World> {
         dispatcher = new DispatcherSteps(setting);
     }
 
-    @Override
-    public World initial() {
+    World initial() {
         return new World();
     }
 
-    @Override
-    public boolean write(World state, Codec codec) {
+    /** Packs a state in canonical form. Returns whether the two workers were swapped to get that form. */
+    boolean write(World state, Codec codec) {
         return state.write(codec);
     }
 
-    @Override
-    public void read(World state, Codec codec, long[] source, int offset) {
+    void read(World state, Codec codec, long[] source, int offset) {
         state.read(codec, source, offset);
     }
 
-    @Override
-    public void offer(World world, Choices<World> choices) {
+    void offer(World world, Choices choices) {
         for (int session = 0; session <= World.OUTSIDE; session++) {
             offer(world, session, choices);
         }
     }
 
     /** Offers the steps of one worker or, for {@link World#OUTSIDE}, of all other actors. */
-    void offer(World world, int session, Choices<World> choices) {
+    void offer(World world, int session, Choices choices) {
         if (session == World.OUTSIDE) {
             environment.offer(world, choices);
             manual.offer(world, choices);
@@ -61,8 +58,7 @@ final class RefundModel implements Model<World> {
         }
     }
 
-    @Override
-    public Violation check(World world) {
+    Violation check(World world) {
         Violation seen = violationIn(world);
         boolean moreSevere =
                 seen != Violation.NONE && (world.violation == Violation.NONE || seen.compareTo(world.violation) < 0);
@@ -112,8 +108,8 @@ final class RefundModel implements Model<World> {
         return Evidence.stored(world).provesPaid() && !world.job.isCase() ? Violation.CONTRADICTED : Violation.NONE;
     }
 
-    @Override
-    public boolean isAtRest(World world) {
+    /** Whether the refund needs no more work: it is closed or in review, and has no unread evidence. */
+    boolean isAtRest(World world) {
         boolean ended = world.job.state.isClosed() || world.job.state == RefundState.MANUAL_REVIEW;
         return ended && world.unread == 0 && world.job.due == Due.NEVER;
     }

@@ -9,17 +9,12 @@ import java.util.Set;
  *
  * @param contract what the provider guarantees
  * @param faults the enabled faults
- * @param captured 0 for the model of one refund; for the model of two refunds, how many of them the payment covers
  * @param claims the maximum number of claims
  */
-record Scenario(Contract contract, Set<Fault> faults, int captured, int claims) {
+record Scenario(Contract contract, Set<Fault> faults, int claims) {
 
     static Scenario one(Contract contract, Fault... faults) {
-        return new Scenario(contract, setOf(faults), 0, Setting.USUAL_CLAIMS);
-    }
-
-    static Scenario two(int captured, Fault... faults) {
-        return new Scenario(Contract.NO_PROMISE, setOf(faults), captured, Setting.USUAL_CLAIMS);
+        return new Scenario(contract, setOf(faults), Setting.USUAL_CLAIMS);
     }
 
     private static Set<Fault> setOf(Fault... faults) {
@@ -33,6 +28,6 @@ record Scenario(Contract contract, Set<Fault> faults, int captured, int claims) 
     }
 
     Scenario withClaims(int bound) {
-        return new Scenario(contract, faults, captured, bound);
+        return new Scenario(contract, faults, bound);
     }
 }

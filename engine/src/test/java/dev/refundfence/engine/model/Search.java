@@ -10,18 +10,16 @@ import java.util.function.Supplier;
 
 /**
  * A breadth-first search, so the first violation found has the shortest counterexample. Not thread-safe.
- *
- * @param <W> the model's state
  */
-final class Search<W> {
-    private final Model<W> model;
+final class Search {
+    private final RefundModel model;
     private final Set<Fault> faults;
     private final Set<Violation> wanted;
     private final int bound;
     private final StateTable table = new StateTable();
     private final Codec codec = new Codec();
-    private final W current;
-    private final W next;
+    private final World current;
+    private final World next;
     private int bad = -1;
     private Violation violation = Violation.NONE;
 
@@ -31,7 +29,7 @@ final class Search<W> {
      * @param wanted the violations that end the search; others are ignored
      * @param bound the maximum number of states to visit
      */
-    Search(Model<W> model, Set<Fault> faults, Set<Violation> wanted, int bound) {
+    Search(RefundModel model, Set<Fault> faults, Set<Violation> wanted, int bound) {
         this.model = model;
         this.faults = faults;
         this.wanted = wanted;
@@ -70,7 +68,7 @@ final class Search<W> {
     }
 
     /** Records a state. The first wanted violation ends the search. */
-    private void visit(W state, int parent) {
+    private void visit(World state, int parent) {
         model.write(state, codec);
         if (table.add(codec.words(), parent)) {
             Violation found = model.check(state);
@@ -82,7 +80,7 @@ final class Search<W> {
     }
 
     /** Takes every step from one state. */
-    private final class Expansion implements Choices<W> {
+    private final class Expansion implements Choices {
         private int parent;
 
         void of(int number) {
@@ -92,7 +90,7 @@ final class Search<W> {
         }
 
         @Override
-        public void step(Supplier<String> description, Consumer<W> effect) {
+        public void step(Supplier<String> description, Consumer<World> effect) {
             if (bad >= 0) {
                 return;
             }
@@ -102,7 +100,7 @@ final class Search<W> {
         }
 
         @Override
-        public void fault(Fault fault, Supplier<String> description, Consumer<W> effect) {
+        public void fault(Fault fault, Supplier<String> description, Consumer<World> effect) {
             if (faults.contains(fault)) {
                 step(description, effect);
             }
@@ -115,7 +113,7 @@ final class Search<W> {
     }
 
     /** Replays one path to collect the descriptions of its steps. */
-    private final class PathReplay implements Choices<W> {
+    private final class PathReplay implements Choices {
         private final List<String> lines = new ArrayList<>();
         private final String[] names = {"worker A", "worker B"};
         private int parent;
@@ -150,7 +148,7 @@ final class Search<W> {
         }
 
         @Override
-        public void step(Supplier<String> description, Consumer<W> effect) {
+        public void step(Supplier<String> description, Consumer<World> effect) {
             if (matched) {
                 return;
             }
@@ -164,7 +162,7 @@ final class Search<W> {
         }
 
         @Override
-        public void fault(Fault fault, Supplier<String> description, Consumer<W> effect) {
+        public void fault(Fault fault, Supplier<String> description, Consumer<World> effect) {
             if (faults.contains(fault)) {
                 step(description, effect);
             }

@@ -14,7 +14,7 @@ final class WriteSteps {
         evidence = new EvidenceRule(setting);
     }
 
-    void offer(World world, int i, Choices<World> choices) {
+    void offer(World world, int i, Choices choices) {
         switch (world.workers[i].phase) {
             case HAS_RESULT -> store(world, i, choices);
             case TO_WRITE -> offerDecisions(world, i, choices);
@@ -34,7 +34,7 @@ final class WriteSteps {
     }
 
     /** Evidence is not fenced: a worker stores its call result however late it is. */
-    private void store(World world, int i, Choices<World> choices) {
+    private void store(World world, int i, Choices choices) {
         CallOutcome outcome = world.workers[i].outcome;
         boolean late = !world.isNewestHolder(world.workers[i]);
         choices.step(() -> choices.name(i) + " stores its call result: " + outcome.word(), next -> stored(next, i));
@@ -51,7 +51,7 @@ final class WriteSteps {
         }
     }
 
-    private static void offerLoss(int i, String how, Choices<World> choices) {
+    private static void offerLoss(int i, String how, Choices choices) {
         choices.step(() -> choices.name(i) + how, next -> {
             next.workers[i].forget();
             next.recordViolation(Violation.EVIDENCE_LOST);
@@ -84,7 +84,7 @@ final class WriteSteps {
         worker.goesToWrite();
     }
 
-    private void offerDecisions(World world, int i, Choices<World> choices) {
+    private void offerDecisions(World world, int i, Choices choices) {
         if (!write.applies(world, world.workers[i])) {
             choices.step(
                     () -> choices.name(i) + " tries to write and is rejected",
@@ -105,7 +105,7 @@ final class WriteSteps {
     }
 
     /** After an unacknowledged COMMIT the worker repeats the write, and the fence rejects it. */
-    private void write(int i, WriteDecision decision, Choices<World> choices) {
+    private void write(int i, WriteDecision decision, Choices choices) {
         choices.step(
                 () -> choices.name(i) + " decides and writes: " + decision.description,
                 next -> write.commit(next, i, decision));
