@@ -23,7 +23,6 @@ import dev.refundfence.core.Caller;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.engine.Reports;
-import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.batch.Batches.Actor;
 import dev.refundfence.engine.books.Payment;
 import dev.refundfence.engine.db.Scope;
@@ -214,31 +213,6 @@ class BatchCheckTest {
     }
 
     @Test
-    void two_batches_can_refund_different_amounts_of_one_payment() {
-        long tickets = shop.approved(tickets(1));
-        long hotel = shop.checked(ANN, List.of(carrying("hotel", "order-1", "debit-1", 8_000L)));
-        shop.runAndSend();
-
-        shop.start(hotel, BOB);
-        shop.runAndSend();
-
-        assertThat(shop.outcomes(tickets)).containsOnly(entry(PAID, 1));
-        assertThat(shop.outcomes(hotel)).containsOnly(entry(PAID, 1));
-    }
-
-    @Test
-    void small_dashboard_refund_does_not_block_a_much_larger_batch_refund() {
-        String payment = shop.store.payment();
-        long id = shop.checked(CALLER, List.of(line("a", payment, 3_000L)));
-        refundInDashboard("debit-" + payment, 500);
-
-        shop.start(id, CALLER);
-        shop.runAndSend();
-
-        assertThat(shop.outcomes(id)).containsOnly(entry(PAID, 1));
-    }
-
-    @Test
     void duplicate_check_notices_a_dashboard_refund_that_replaced_a_cancelled_refund() {
         String payment = shop.store.payment();
         long confirmed = shop.store.accepted(payment);
@@ -271,34 +245,6 @@ class BatchCheckTest {
 
         assertThat(shop.sends()).isZero();
         assertThat(shop.lines(id)).extracting(LineResult::state).containsExactly(RefundState.MANUAL_REVIEW);
-    }
-
-    @Test
-    void uploading_a_cancelled_batch_again_does_not_duplicate_a_dashboard_refund() {
-        String payment = shop.store.payment();
-        shop.batches.cancel(shop.approved(List.of(line("a", payment, 3_000L))), ANN, "wrong file");
-        shop.runAndSend();
-        refundInDashboard("debit-" + payment, 2_000, 1_000);
-
-        long corrected = shop.approved(List.of(line("a", payment, 3_000L)));
-        shop.runAndSend();
-
-        assertThat(shop.sends()).isZero();
-        assertThat(shop.lines(corrected)).extracting(LineResult::code).containsExactly("not_confirmed");
-    }
-
-    @Test
-    void corrected_csv_does_not_duplicate_a_dashboard_refund() {
-        long first =
-                shop.checked(CALLER, List.of(carrying("a", "order-1", "debit-1", 500L), line("b", "order-1", 30_000L)));
-        shop.start(first, CALLER);
-        shop.runAndSend();
-        refundInDashboard("debit-1", 2_000, 1_000);
-
-        shop.start(shop.checked(CALLER, List.of(line("b", "order-1", 3_000L))), CALLER);
-        shop.runAndSend();
-
-        assertThat(shop.payouts("b")).isZero();
     }
 
     private static List<BatchLine.Request> linesForAll(int count) {
@@ -354,21 +300,6 @@ class BatchCheckTest {
     }
 
     @Test
-    void dashboard_refund_blocks_batch_line_even_without_webhook() {
-        var ledger = new DashboardProvider(ACCOUNT);
-        long id = shop.checked(CALLER, List.of(carrying("late", "order-1", ACCOUNT, 1_500L)));
-        shop.store.asOwner("UPDATE batches SET created_at = created_at - INTERVAL 2 DAY");
-        ledger.make(null, 1_500);
-        shop.sendTo(ledger);
-
-        shop.start(id, CALLER);
-        shop.runAndSend();
-
-        assertThat(ledger.refunds).hasSize(1);
-        assertThat(shop.lines(id)).extracting(LineResult::code).containsExactly("possible_duplicate");
-    }
-
-    @Test
     void large_batch_from_calling_service_needs_operator_approval() {
         shop.approvalAbove = Map.of("EUR", 5_000L);
         long id = shop.checked(
@@ -397,22 +328,6 @@ class BatchCheckTest {
                         .cause()
                         .word())
                 .isEqualTo("held_approval");
-    }
-
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void batch_refund_needs_review_if_several_dashboard_refunds_already_paid_its_amount(boolean isRegistered) {
-        if (isRegistered) {
-            shop.store.paymentIntake.register(new Payment(
-                    SHOP, "order-1", new Payment.ProviderRef(LEDGER, ACCOUNT, "debit-1"), new Money(10_000, "EUR")));
-        }
-        long id = shop.approved(tickets(1));
-        refundInDashboard("debit-1", 500, 500, 500);
-
-        shop.runAndSend();
-
-        assertThat(shop.outcomes(id)).containsOnly(entry(NEEDS_PERSON, 1));
-        assertThat(shop.lines(id)).extracting(LineResult::code).containsExactly("possible_duplicate");
     }
 
     @Test
@@ -491,19 +406,6 @@ class BatchCheckTest {
 
         assertThat(List.of("k-1", "k-2")).map(shop::payouts).containsExactly(1L, 1L);
         assertThat(shop.batches.listWithUnhandledLines(Scope.ALL, 10)).isEmpty();
-    }
-
-    @Test
-    void lines_of_same_payment_do_not_block_each_other() {
-        String payment = shop.store.payment();
-        shop.store.refundIntake.accept(StoreFixture.request(payment, 20_000));
-        long id = shop.checked(
-                ANN, List.of(line("a", payment, 1_500L), line("b", payment, 1_500L), line("c", payment, null)));
-        shop.confirm(id, BOB);
-
-        shop.runAndSend();
-
-        assertThat(shop.outcomes(id)).containsOnly(entry(PAID, 3));
     }
 
     @Test

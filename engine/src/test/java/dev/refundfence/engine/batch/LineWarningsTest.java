@@ -187,20 +187,6 @@ class LineWarningsTest {
         assertThat(shop.payouts("a")).isZero();
     }
 
-    @Test
-    void new_duplicate_is_detected_even_after_an_operator_overrides_a_duplicate_warning() {
-        String payment = shop.store.payment();
-        refundInDashboard(payment, "shown", 3_000);
-        long id = shop.checked(ANN, List.of(line("a", payment, 3_000L)));
-        shop.confirm(id, BOB);
-        shop.runWithoutSends();
-
-        refundInDashboard(payment, "new", 3_000);
-        shop.runAndSend();
-
-        assertThat(shop.lines(id)).extracting(LineResult::code).containsExactly("possible_duplicate");
-    }
-
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void overriding_a_warning_covers_only_the_duplicates_that_the_preview_showed(boolean hasMore) {

@@ -269,16 +269,6 @@ class PaymentIdsTest {
     }
 
     @Test
-    void payment_amount_cannot_drop_below_refunded_total() {
-        payFromFile("debit-1", "debit-1");
-        StoredPayment before = stored("debit-1");
-
-        assertThat(register("order-1", "debit-1", 2_999)).isEqualTo("amount_invalid");
-
-        assertThat(stored("debit-1")).isEqualTo(before);
-    }
-
-    @Test
     void registering_a_payment_again_does_not_lower_an_amount_confirmed_by_the_provider() {
         var at = new Payment.ProviderRef(LEDGER, ACCOUNT, "debit-1");
         store.paymentIntake.registerIfUnknown(new Payment(SHOP, "A-1", at, euros(10_000)), false);

@@ -36,9 +36,7 @@ public enum Archetype {
     /** Reports results only by webhook. */
     WEBHOOK_ONLY(key(Duration.ofDays(31), Resend.REPLAYS_ACCEPTED).with(terms(true))),
     /** Has neither idempotency keys nor lookups. */
-    NEITHER_KEY_NOR_LOOKUP(ProviderContract.NO_GUARANTEES),
-    /** A paid refund may later be returned. */
-    RETURNS(REPLAYS_EVERY_RESPONSE.contract);
+    NEITHER_KEY_NOR_LOOKUP(ProviderContract.NO_GUARANTEES);
 
     @SuppressWarnings("ImmutableEnumChecker") // ProviderContract is deeply immutable.
     private final ProviderContract contract;

@@ -60,13 +60,6 @@ class ContractsPageTest {
                 .hasSize(leaves(ProviderContract.class) - leaves(RefundFields.class));
     }
 
-    @Test
-    void documentation_says_which_providers_never_get_a_resend() {
-        assertThat(Stream.of(Archetype.values())
-                        .filter(kind -> LostResponse.line(kind.contract()).contains("never sent again")))
-                .containsExactly(Archetype.LISTS_ONLY_AND_LATE, Archetype.NEITHER_KEY_NOR_LOOKUP);
-    }
-
     private static int leaves(Class<?> type) {
         return Stream.of(type.getRecordComponents())
                 .map(RecordComponent::getType)

@@ -3,12 +3,9 @@ package dev.refundfence.engine.contracts;
 import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.refund.rules.ClaimFacts;
-import dev.refundfence.engine.refund.rules.Observation;
 import dev.refundfence.engine.refund.rules.RefundFacts;
 import dev.refundfence.engine.refund.rules.RefundFacts.Call;
 import dev.refundfence.engine.types.OutcomeKind;
-import dev.refundfence.engine.types.ReportSource;
-import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.refund.Attempt;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -24,16 +21,6 @@ final class History {
     void called(NextAction kind, Instant at, @Nullable String outcome) {
         calls.add(new Call(
                 next(), kind, at, at, outcome == null ? null : LowerCaseEnum.parse(OutcomeKind.class, outcome), null));
-    }
-
-    /** A claim whose call was never begun. */
-    void claimed(NextAction kind, Instant at) {
-        calls.add(new Call(next(), kind, at, null, null, null));
-    }
-
-    /** An observation with only the fields that the rules read. */
-    static Observation observation(ProviderOutcome outcome, boolean isProof) {
-        return new Observation(0, ReportSource.LOOKUP, null, outcome, outcome.namedRefundId(), isProof);
     }
 
     List<Call> calls() {

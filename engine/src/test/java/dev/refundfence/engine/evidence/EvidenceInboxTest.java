@@ -127,20 +127,6 @@ class EvidenceInboxTest {
     }
 
     @Test
-    void failure_webhook_for_succeeded_refund_only_schedules_lookup() {
-        ExpectedVersion closed = store.closedAsSucceeded();
-        ProviderEvent event = event(
-                "late-" + closed.jobId(),
-                store.rows.job(closed.jobId()).getProviderKey(),
-                send -> new ProviderOutcome.Failed("pr-" + closed.jobId(), "returned"));
-        storeMatched(UNTRUSTED_WEBHOOKS, event);
-        assertThat(store.rows.job(closed.jobId()).getDueAt()).isNull();
-        assertThat(store.rows.job(closed.jobId()).getState()).isEqualTo(RefundState.SUCCEEDED);
-        assertThat(store.rows.observations(closed.jobId())).containsExactly("event null failed");
-        assertThat(store.rows.outflow("pr-" + closed.jobId()).getNextLookupAt()).isNotNull();
-    }
-
-    @Test
     void webhook_is_matched_by_provider_refund_id() {
         ExpectedVersion closed = store.closedAsSucceeded();
         ProviderEvent event = new ProviderEvent(

@@ -168,6 +168,19 @@ class EvidenceTest {
         assertThat(store.rows.outflow("pr-" + job).getNextLookupAt()).isNotNull();
     }
 
+    @Test
+    void second_payout_reported_during_the_send_reduces_the_balance() {
+        Fence fence = store.newStartedSend();
+        long job = fence.jobId();
+
+        store.storeWebhook(job, new ProviderOutcome.Succeeded("second-" + job), false);
+        store.storeResponse(fence, NextAction.SEND, StoreFixture.succeeded(fence));
+
+        assertThat(store.writes.write(fence).refund().state()).isEqualTo(RefundState.SUCCEEDED);
+        assertThat(store.rows.paymentOf(job).getExternalMinor()).isEqualTo(1_500);
+        assertThat(store.rows.outflow("second-" + job).getNextLookupAt()).isNotNull();
+    }
+
     private static long rescheduleLookup(Fence fence) {
         store.write(fence, new Decision.Reschedule(RECONCILE, Duration.ofHours(1), Explanation.because("pending")));
         return fence.jobId();

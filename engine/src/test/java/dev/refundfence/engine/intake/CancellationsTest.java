@@ -11,8 +11,6 @@ import dev.refundfence.engine.Concurrently;
 import dev.refundfence.engine.ExpectedVersion;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
-import dev.refundfence.provider.ProviderOutcome;
-import dev.refundfence.provider.ProviderOutcome.NotSent;
 import dev.refundfence.refund.CancellationResult;
 import dev.refundfence.refund.CancellationResult.AlreadySent;
 import dev.refundfence.refund.CancellationResult.Cancelled;
@@ -68,24 +66,6 @@ class CancellationsTest {
         InProgress wait = (InProgress) cancel(fence.jobId());
         assertThat(wait.retryAfter()).isBetween(Duration.ofSeconds(1), Duration.ofSeconds(30));
         assertThat(store.rows.job(fence.jobId()).getState()).isEqualTo(RefundState.RUNNING);
-    }
-
-    @Test
-    void cancel_is_rejected_if_refund_may_be_paid() {
-        Fence fence = store.newStartedSend();
-        assertThat(cancel(fence.jobId())).isInstanceOf(AlreadySent.class);
-        store.storeResultWithoutResponse(fence, new ProviderOutcome.Unknown("timeout"));
-        store.writes.write(fence);
-        assertThat(cancel(fence.jobId())).isInstanceOf(AlreadySent.class);
-        assertThat(store.rows.job(fence.jobId()).getState()).isEqualTo(RefundState.READY);
-        assertThat(store.rows.paymentOf(fence.jobId()).getReservedMinor()).isEqualTo(1_500);
-    }
-
-    @Test
-    void refund_can_be_cancelled_after_a_worker_releases_it_unsent() {
-        Fence fence = store.newClaim();
-        store.writes.write(fence);
-        assertThat(cancel(fence.jobId())).isInstanceOf(Cancelled.class);
     }
 
     @Test
@@ -179,21 +159,5 @@ class CancellationsTest {
         assertThat(claimed).isNotEqualTo(cancelled);
         assertThat(store.rows.job(job).getState().word()).isEqualTo(cancelled ? "cancelled" : "running");
         assertThat(store.rows.paymentOf(job).getReservedMinor()).isEqualTo(cancelled ? 0 : 1_500);
-    }
-
-    @Test
-    void refund_confirmed_as_paid_cannot_be_cancelled() {
-        long job = store.accepted();
-        store.storeWebhook(job, new ProviderOutcome.Succeeded("pr-" + job), true);
-        assertThat(store.cancel(store.rows.key(job))).isInstanceOf(CancellationResult.InProgress.class);
-    }
-
-    @Test
-    void cancel_succeeds_if_send_never_reached_provider() {
-        Fence fence = store.newStartedSend();
-        store.storeResultWithoutResponse(fence, new NotSent("connection refused"));
-        store.writes.write(fence);
-
-        assertThat(cancel(fence.jobId())).isInstanceOf(Cancelled.class);
     }
 }

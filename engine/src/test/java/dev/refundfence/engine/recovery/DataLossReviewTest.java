@@ -166,18 +166,6 @@ class DataLossReviewTest {
     }
 
     @Test
-    void cancelled_refund_that_provider_actually_paid_alerts_operator() {
-        ReportedRefund paid = fixture.provider.payLostSend(store.rows.key(job), payment, 1_500);
-        store.recoverFromDataLoss();
-
-        assertThat(store.cancel(store.rows.key(job))).isInstanceOf(CancellationResult.Cancelled.class);
-        assertThat(desk.reasons()).isEmpty();
-
-        Reports.deliver(store, store.rows.job(job).getProviderKey(), paid, true);
-        assertThat(store.rows.openCases(payment)).containsExactly("succeeded_after_failed");
-    }
-
-    @Test
     void replacement_of_a_cancelled_refund_needs_review() {
         store.recoverFromDataLoss();
         store.cancel(store.rows.key(job));

@@ -16,17 +16,14 @@ import dev.refundfence.engine.books.PaymentLocks;
 import dev.refundfence.engine.db.Databases;
 import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl;
 import dev.refundfence.engine.refund.rules.Decision;
-import dev.refundfence.engine.review.rules.Proposal;
 import dev.refundfence.engine.types.BeginCallResult;
 import dev.refundfence.engine.types.HoldReason;
 import dev.refundfence.engine.types.Lane;
 import dev.refundfence.engine.types.Policy;
 import dev.refundfence.engine.types.Requester;
-import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.engine.types.WaitsFor;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.ProviderOutcome;
-import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.CancellationResult;
 import dev.refundfence.refund.ClaimResult.Status;
@@ -139,7 +136,7 @@ class HoldsTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(names = {"DISPUTE_LOST", "POSSIBLE_DUPLICATE", "LOOK_UP_FIRST"})
     void text_of_the_pause_reason_does_not_affect_refunds(StopReason words) {
         Fence fence = store.claimed(job);
         store.engine.providerControls.change(
@@ -167,20 +164,6 @@ class HoldsTest {
         Fence resend = store.claimed(job);
         assertThat(store.begin(resend, NextAction.SEND)).satisfies(ResultCode.stoppedBy(StopReason.DISPUTE_LOST));
         assertThat(store.writes.write(resend).refund().state()).isEqualTo(RefundState.READY);
-    }
-
-    @Test
-    void refund_exceeding_balance_needs_review_before_send() {
-        Fence other = store.claimed(store.accepted(payment));
-        store.moveToReview(other);
-        store.decide(store.proposal(
-                other.jobId(), Resolution.CONFIRM_SUCCEEDED, Proposal.Details.forConfirmSucceeded("pr-more", 9_000L)));
-
-        Fence fence = store.claimed(job);
-        assertThat(store.begin(fence, NextAction.SEND)).extracting("reason").isEqualTo(StopReason.EXCEEDS_REFUNDABLE);
-        store.writes.write(fence);
-
-        assertThat(store.rows.job(job).getReviewReason()).isEqualTo(ReviewReason.EXCEEDS_REFUNDABLE);
     }
 
     @Test

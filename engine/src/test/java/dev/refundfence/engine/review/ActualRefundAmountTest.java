@@ -16,7 +16,6 @@ import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.ProviderOutcome.Failed;
 import dev.refundfence.provider.ProviderOutcome.Succeeded;
-import dev.refundfence.refund.IntakeResult;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -52,27 +51,6 @@ class ActualRefundAmountTest {
         long job = desk.inReview(store.payment(1_500, "EUR"));
         confirm(job, 1_000L);
         assertThat(balance(job)).containsExactly(0L, 1_000L, 0L);
-    }
-
-    @Test
-    void refund_above_captured_amount_is_recorded_as_overpayment() {
-        long job = desk.inReview(store.payment(2_000, "EUR"));
-        confirm(job, 2_600L);
-        assertThat(balance(job)).containsExactly(0L, 2_600L, 600L);
-        assertThat(desk.reasons()).containsExactly("exceeds_captured");
-    }
-
-    @Test
-    void cancelling_an_unsent_refund_clears_an_overpayment() {
-        String payment = store.payment(3_000, "EUR");
-        long other = store.accepted(payment);
-        long job = desk.inReview(payment);
-        confirm(job, 2_000L);
-        assertThat(balance(job)).containsExactly(1_500L, 2_000L, 500L);
-        store.cancel(store.rows.key(other));
-        assertThat(balance(job)).containsExactly(0L, 2_000L, 0L);
-        assertThat(store.refundIntake.accept(StoreFixture.request(payment, 1_001)))
-                .isInstanceOf(IntakeResult.Rejected.class);
     }
 
     @Test

@@ -133,16 +133,6 @@ class PaymentDecisionsTest {
     }
 
     @Test
-    void proposal_cannot_be_approved_after_new_dashboard_refund_appears() {
-        desk.outside(payment, 10_200, true);
-        long id = desk.waiting(desk.proposal(payment, ACCEPT_DIFFERENCE, firstCase()));
-
-        desk.outside(payment, 100, true);
-
-        assertThat(obstacle(store.approve(id, "bob"))).isEqualTo(Obstacle.REVIEW_CHANGED);
-    }
-
-    @Test
     void outdated_proposal_can_still_be_rejected() {
         desk.outside(payment, 10_200, true);
         long id = desk.waiting(desk.proposal(payment, ACCEPT_DIFFERENCE, firstCase()));

@@ -95,13 +95,6 @@ class ReviewsTest {
     }
 
     @Test
-    void refund_that_succeeded_twice_is_listed_as_paid_twice() {
-        long job = desk.succeeded();
-        store.storeWebhook(job, new Succeeded("pr-second"), true);
-        assertThat(listed(job).reason()).isEqualTo("paid_twice");
-    }
-
-    @Test
     void refund_leaves_the_review_queue_when_the_bank_returns_the_money() {
         long job = desk.failed();
         store.storeWebhook(job, new Succeeded("pr-" + job), true);

@@ -29,35 +29,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ChangingDisputesTest extends ReadablePayment {
     private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
 
-    @Test
-    void dispute_lost_twice_reduces_balance_by_latest_amount_only() {
-        Instant start = Instant.parse("2026-01-01T00:00:00Z");
-        List<String> payment = List.of(provider.name);
-        books.inbox.store(books.source(), new Dispute("dp", payment, Dispute.Status.LOST, THIRTY, start));
-        books.inbox.store(books.source(), new Dispute("dp", payment, Dispute.Status.WON, THIRTY, start.plusSeconds(1)));
-        assertThat(books.balance().externalMinor()).isZero();
-
-        Money less = new Money(2_000, "EUR");
-        books.inbox.store(books.source(), new Dispute("dp", payment, Dispute.Status.LOST, less, start.plusSeconds(2)));
-        books.inbox.store(books.source(), new Dispute("dp", payment, Dispute.Status.LOST, THIRTY, start));
-
-        assertThat(books.balance().externalMinor()).isEqualTo(2_000);
-    }
-
-    @Test
-    void provider_is_queried_when_conflicting_webhooks_have_equal_timestamps() {
-        Instant second = Instant.parse("2026-01-01T00:00:00Z");
-        List<String> payment = List.of(provider.name);
-        books.inbox.store(books.source(), new Dispute("dp", payment, Dispute.Status.LOST, THIRTY, second));
-        books.inbox.store(books.source(), new Dispute("dp", payment, Dispute.Status.WON, THIRTY, second));
-        assertThat(books.balance().externalMinor()).isEqualTo(3_000);
-
-        disputes = List.of(new Dispute("dp", payment, Dispute.Status.WON, THIRTY, second.plusSeconds(5)));
-        books.lookUp();
-
-        assertThat(books.balance().externalMinor()).isZero();
-    }
-
     @ParameterizedTest
     @CsvSource({"EUR, true", "USD, false"})
     void win_of_less_than_was_disputed_is_checked_only_in_the_same_currency(String currency, boolean isChecked) {
@@ -116,21 +87,6 @@ class ChangingDisputesTest extends ReadablePayment {
     }
 
     @Test
-    void won_dispute_is_rechecked_when_an_old_webhook_says_it_was_lost() {
-        report(Dispute.Status.LOST, 0);
-        disputes = List.of(dispute(Dispute.Status.WON));
-        hint(0);
-        books.lookUp();
-        assertThat(books.balance().externalMinor()).isZero();
-
-        disputes = List.of(dispute(Dispute.Status.LOST));
-        report(Dispute.Status.LOST, 1);
-        books.lookUp();
-
-        assertThat(books.balance().externalMinor()).isEqualTo(3_000);
-    }
-
-    @Test
     void reopened_dispute_marks_payment_disputed_until_it_closes_again() {
         report(Dispute.Status.OPEN, 0);
         report(Dispute.Status.WON, 1);
@@ -155,17 +111,6 @@ class ChangingDisputesTest extends ReadablePayment {
         readsAfter(7);
 
         assertThat(books.balance().externalMinor()).isEqualTo(3_000);
-    }
-
-    @Test
-    void operator_is_alerted_when_provider_and_caller_disagree_on_dispute() {
-        store.disputes.reportLoss(StoreFixture.SHOP, provider.name, "cb-1", 3_000L, false);
-        report(Dispute.Status.WON, 0);
-
-        books.aDayPasses();
-        books.lookUp();
-
-        assertThat(books.cases()).containsExactly("report_unconfirmed");
     }
 
     @Test

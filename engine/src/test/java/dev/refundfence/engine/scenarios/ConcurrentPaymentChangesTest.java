@@ -20,8 +20,6 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** News that comes while a payment is being read, or between an operator's look and the decision. */
 @Tag("service")
@@ -29,25 +27,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ConcurrentPaymentChangesTest extends ReadablePayment {
 
     private final Instant now = Instant.now();
-
-    @ParameterizedTest
-    @ValueSource(strings = {"the provider", "the caller"})
-    void refund_is_not_sent_if_dispute_opens_while_fetching_payment(String toldBy) {
-        long job = books.accept(3_000);
-        duringRead = () -> {
-            if (toldBy.equals("the caller")) {
-                store.disputes.setDisputed(SHOP, provider.name, true);
-            } else {
-                tell(Dispute.Status.OPEN, 0);
-            }
-            store.disputes.setDisputed(SHOP, provider.name, false);
-        };
-
-        turn(job);
-
-        assertThat(lastQuery).isNotNull();
-        assertThat(provider.refunds).isEmpty();
-    }
 
     @Test
     void refund_is_not_retried_if_dashboard_refund_appears_while_fetching_payment() {

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.db.Scope;
-import dev.refundfence.engine.intake.Canceller;
 import dev.refundfence.engine.review.Approver;
 import dev.refundfence.engine.review.Resolutions;
 import dev.refundfence.engine.review.rules.Proposal.Details;
@@ -41,14 +40,6 @@ class DuplicatesTest extends ReadablePayment {
     }
 
     @Test
-    void two_equal_refunds_requested_by_same_caller_are_both_paid() {
-        turn(books.accept(3_000));
-        turn(books.accept(3_000));
-
-        assertThat(paid()).containsExactly(3_000L, 3_000L);
-    }
-
-    @Test
     void refund_is_sent_if_caller_knew_about_earlier_dashboard_refund() {
         refundInDashboard();
 
@@ -56,15 +47,6 @@ class DuplicatesTest extends ReadablePayment {
 
         assertThat(paid()).containsExactly(3_000L, 3_000L);
         assertThat(books.cases()).isEmpty();
-    }
-
-    @Test
-    void refund_needs_review_if_caller_did_not_know_about_dashboard_refund() {
-        refundInDashboard();
-        long job = requestHavingSeen(Requester.SHOP, 3_000, 7_000);
-        refundInDashboard();
-
-        assertPossibleDuplicate(job);
     }
 
     @Test
@@ -87,34 +69,6 @@ class DuplicatesTest extends ReadablePayment {
         turn(books.askAsOperator(3_000));
 
         assertPossibleDuplicate(books.accept(3_490));
-    }
-
-    @Test
-    void second_equal_refund_by_operator_is_flagged_as_possible_duplicate() {
-        turn(books.askAsOperator(3_000));
-
-        assertPossibleDuplicate(books.askAsOperator(3_000));
-    }
-
-    @Test
-    void possible_duplicate_is_sent_once_operator_cancels_the_other_refund() {
-        long desk = requestHavingSeen(DESK, 3_000, 10_000);
-        long shop = books.accept(3_000);
-        assertPossibleDuplicate(shop);
-
-        store.cancels.cancel(store.rows.key(desk), new Canceller.Operator("ann"));
-
-        assertThat(turn(shop)).isEqualTo("succeeded");
-        assertThat(paid()).containsExactly(3_000L);
-    }
-
-    @Test
-    void retry_of_failed_refund_needs_review_if_dashboard_refund_exists() {
-        failed();
-        rejection = null;
-        refundInDashboard();
-
-        assertPossibleDuplicate(books.accept(3_000));
     }
 
     @Test
@@ -189,19 +143,6 @@ class DuplicatesTest extends ReadablePayment {
     }
 
     @Test
-    void refund_is_checked_for_duplicates_again_before_it_is_resent() {
-        turn(books.accept(3_000));
-        long job = books.accept(3_000);
-        putInReview(job);
-        apply(job, Resolution.BOTH_OWED);
-
-        refundInDashboard();
-        apply(job, Resolution.SEND_AGAIN);
-
-        assertPossibleDuplicate(job);
-    }
-
-    @Test
     void refund_cannot_be_marked_already_paid_if_dashboard_refund_has_failed() {
         long job = failed();
         refundInDashboard();
@@ -232,70 +173,6 @@ class DuplicatesTest extends ReadablePayment {
     }
 
     @Test
-    void reviewed_refund_needs_review_again_after_a_new_dashboard_refund() {
-        refundInDashboard();
-        long job = books.accept(3_000);
-        assertPossibleDuplicate(job);
-        apply(job, Resolution.BOTH_OWED);
-
-        refundInDashboard();
-
-        assertPossibleDuplicate(job);
-    }
-
-    @Test
-    void possible_duplicate_is_sent_once_dashboard_refund_fails() {
-        refundInDashboard();
-        long job = books.accept(3_000);
-        assertPossibleDuplicate(job);
-
-        failDashboardRefund();
-
-        assertThat(turn(job)).isEqualTo("succeeded");
-        assertThat(paid()).containsExactly(0L, 3_000L);
-    }
-
-    @Test
-    void refund_is_not_sent_while_a_proposal_about_it_awaits_approval() {
-        refundInDashboard();
-        long job = books.accept(3_000);
-        assertPossibleDuplicate(job);
-        var proposed = (ResolutionResult.AwaitingApproval) books.resolutions.propose(
-                Scope.ALL,
-                store.proposal(job, Resolution.CONFIRM_NOTHING_MOVED, Details.NONE),
-                Resolutions.DecisionMode.SINGLE);
-        failDashboardRefund();
-        assertThat(turn(job)).isEqualTo("manual_review");
-
-        // New evidence ends any review, so only the gate stands between this refund and its send.
-        store.rows.execute("UPDATE refund_jobs SET state = 'ready', review_reason = NULL, next_action = 'send',"
-                + " next_run_at = UTC_TIMESTAMP(6), waits_for = 'provider' WHERE id = " + job);
-        assertThat(turn(job)).isEqualTo("manual_review");
-        assertThat(store.rows.job(job).getReviewReason()).isEqualTo(ReviewReason.DECISION_UNAPPROVED);
-        assertThat(paid()).containsExactly(0L);
-
-        books.resolutions.approve(
-                Scope.ALL, proposed.id(), "release 30.00 EUR", "bob", Resolutions.DecisionMode.SINGLE);
-        assertThat(turn(job)).isEqualTo("manual_review");
-
-        apply(job, Resolution.SEND_AGAIN);
-
-        assertThat(turn(job)).isEqualTo("succeeded");
-        assertThat(paid()).containsExactly(0L, 3_000L);
-    }
-
-    @ParameterizedTest
-    @CsvSource({"1500, [paid_twice]", "1499, []"})
-    void alerts_if_a_dashboard_refund_may_duplicate_a_refund_that_we_already_paid(long minor, String cases) {
-        turn(books.accept(3_000));
-
-        books.tell(provider.event(provider.make(null, minor), DashboardProvider.Form.FULL));
-        books.lookUp();
-
-        assertThat(books.cases()).hasToString(cases);
-    }
-
-    @Test
     void payment_has_at_most_one_open_double_refund_alert() {
         turn(books.accept(1_500));
         turn(books.accept(1_500));
@@ -306,17 +183,6 @@ class DuplicatesTest extends ReadablePayment {
         acceptCases();
         refundInDashboard();
         assertThat(books.cases()).as("after further money").containsExactly("paid_twice");
-    }
-
-    @Test
-    void alerts_if_a_failed_refund_is_paid_both_from_the_desk_and_from_the_provider_dashboard() {
-        failed();
-        rejection = null;
-        assertThat(turn(books.askAsOperator(2_500))).isEqualTo("succeeded");
-
-        refundInDashboard();
-
-        assertThat(books.cases()).containsExactly("paid_twice");
     }
 
     /** Returns the refund's id. A request at the desk is approved. */

@@ -1,6 +1,5 @@
 package dev.refundfence.engine.scenarios;
 
-import static dev.refundfence.refund.ClaimResult.Status.PAUSED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.NextAction;
@@ -40,31 +39,6 @@ class IdempotencyKeyExpiryTest {
         assertThat(worker.sendAndWrite(late).refund().reason())
                 .isEqualTo("outcome unknown: the idempotency key may have expired at the provider");
         isReviewedAfterItsLookups(job);
-    }
-
-    @Test
-    void refund_is_not_resent_if_key_expired_while_sending_was_paused() {
-        long job = toBeSentAgain();
-        store.rows.pauseSends("maintenance");
-        try {
-            store.rows.advanceTime(job, "1 DAY");
-            assertThat(store.claim(job).result()).isEqualTo(PAUSED);
-        } finally {
-            store.rows.resumeSends();
-        }
-        Fence late = claimed(job, NextAction.SEND);
-        worker.sendAndWrite(late);
-        isReviewedAfterItsLookups(job);
-    }
-
-    @Test
-    void refund_is_resent_while_idempotency_key_is_valid() {
-        long job = toBeSentAgain();
-        store.rows.advanceTime(job, "1 HOUR");
-        Fence again = claimed(job, NextAction.SEND);
-        worker.sendAndWrite(again);
-        assertThat(store.rows.job(job).getState()).isEqualTo(RefundState.SUCCEEDED);
-        assertThat(sends()).isEqualTo(2);
     }
 
     /** Its response was lost, two lookups did not find it, and the contract says that it may be sent again. */

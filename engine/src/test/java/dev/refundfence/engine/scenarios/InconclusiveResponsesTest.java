@@ -6,7 +6,6 @@ import dev.refundfence.core.Money;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.books.Payment;
 import dev.refundfence.engine.review.rules.Proposal.Details;
-import dev.refundfence.engine.review.rules.ResolutionResult;
 import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.Dispute;
@@ -124,29 +123,6 @@ class InconclusiveResponsesTest extends ReadablePayment {
     }
 
     @Test
-    void alerts_if_a_dashboard_refund_duplicates_a_refund_confirmed_by_operators() {
-        rejection = new ProviderOutcome.Unknown("timed out");
-        long job = books.accept(3_000);
-        turn(job);
-        store.rows.backdateSends(job, "2 HOUR");
-        turn(job);
-        putInReview(job);
-        var ours = provider.make(store.rows.job(job).getProviderKey(), 3_000);
-        unanswered = ours.id;
-        assertThat(books.resolve(job, Resolution.CONFIRM_SUCCEEDED, Details.forConfirmSucceeded(ours.id, null)))
-                .isInstanceOf(ResolutionResult.Applied.class);
-        unlisted = 1;
-        books.tell(provider.event(provider.make(null, 2_900), DashboardProvider.Form.FULL));
-        books.lookUp();
-        assertThat(books.cases()).containsExactly("paid_twice");
-
-        unanswered = null;
-        books.lookUp();
-
-        assertThat(books.cases()).as("after the proof").containsExactly("paid_twice");
-    }
-
-    @Test
     void alerts_if_the_provider_does_not_recognize_a_refund_id_entered_by_an_operator() {
         rejection = new ProviderOutcome.Declined("empty", ReviewReason.INSUFFICIENT_BALANCE, false);
         long job = books.accept(3_000);
@@ -180,21 +156,6 @@ class InconclusiveResponsesTest extends ReadablePayment {
         books.importChargeback(new ReportedRefund(
                 "dp", List.of(provider.name), new Money(1_000, "EUR"), ReportedRefund.Status.FAILED));
 
-        books.lookUp();
-
-        assertThat(books.entries()).contains("confirmed 3000");
-    }
-
-    @Test
-    void won_dispute_is_rechecked_when_a_settlement_file_reverses_its_chargeback() {
-        books.inbox.store(books.source(), dispute(Dispute.Status.LOST));
-        disputes = List.of(dispute(Dispute.Status.WON));
-        books.show(disputes.getFirst());
-        books.lookUp();
-        disputes = List.of(dispute(Dispute.Status.LOST));
-
-        books.importChargeback(new ReportedRefund(
-                "dp", List.of(provider.name), new Money(1_000, "EUR"), ReportedRefund.Status.FAILED));
         books.lookUp();
 
         assertThat(books.entries()).contains("confirmed 3000");

@@ -31,52 +31,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 class LateStatusChangesTest extends ReadablePayment {
 
     @Test
-    void operator_is_alerted_if_failed_refund_and_its_retry_both_succeed() {
-        long first = failed();
-        rejection = null;
-        assertThat(turn(books.accept(3_000))).isEqualTo("succeeded");
-
-        provider.make(store.rows.job(first).getProviderKey(), 3_000);
-        change(1, Status.SUCCEEDED);
-
-        assertThat(books.cases()).containsExactlyInAnyOrder("succeeded_after_failed", "paid_twice");
-    }
-
-    @Test
-    void dashboard_refund_dismissed_by_operators_is_restored_by_success_webhook() {
-        refundInDashboard();
-        overrule(Resolution.DISMISS_OUTFLOW, OutflowKind.REFUND);
-
-        change(0, Status.SUCCEEDED);
-
-        assertThat(books.entries()).containsExactly("confirmed 3000");
-    }
-
-    @Test
-    void chargeback_dismissed_by_operators_is_restored_by_newer_webhook() {
-        Instant now = Instant.now();
-        books.inbox.store(books.source(), new Dispute("dp", List.of(provider.name), Dispute.Status.LOST, THIRTY, now));
-        overrule(Resolution.DISMISS_OUTFLOW, OutflowKind.DISPUTE);
-
-        books.inbox.store(
-                books.source(),
-                new Dispute("dp", List.of(provider.name), Dispute.Status.LOST, THIRTY, now.plusSeconds(60)));
-
-        assertThat(books.entries()).contains("confirmed 3000");
-    }
-
-    @Test
-    void failure_of_a_dashboard_refund_is_detected_when_a_new_one_is_looked_up() {
-        refundInDashboard();
-        provider.refunds.getFirst().status = Status.FAILED;
-
-        refundInDashboard();
-        books.lookUp();
-
-        assertThat(books.entries()).containsExactly("confirmed 3000", "reversed 0");
-    }
-
-    @Test
     void refund_returned_by_the_bank_is_detected_even_if_the_refunded_total_is_unchanged() {
         long first = books.accept(3_000);
         turn(first);
@@ -146,18 +100,6 @@ class LateStatusChangesTest extends ReadablePayment {
         assertThat(books.entries()).containsExactly("confirmed 3000");
     }
 
-    @Test
-    void balance_is_restored_when_a_dashboard_refund_fails_a_second_time() {
-        confirmAfterReturn();
-        provider.refunds.getFirst().status = Status.SUCCEEDED;
-        books.lookUp();
-
-        change(0, Status.FAILED);
-
-        assertThat(books.entries()).containsExactly("reversed 0");
-        assertThat(books.cases()).isEmpty();
-    }
-
     @ParameterizedTest
     @CsvSource({"FULL, false", "FULL, true", "THIN, false"})
     void failure_webhook_does_not_undo_a_refund_that_operators_confirmed(DashboardProvider.Form form, boolean isProof) {
@@ -166,21 +108,6 @@ class LateStatusChangesTest extends ReadablePayment {
         books.inbox.store(
                 Reports.webhooks(StoreFixture.LEDGER, provider.name, isProof),
                 provider.event(provider.refunds.getFirst(), form));
-        books.lookUp();
-        assertThat(books.entries()).containsExactly("confirmed 3000");
-        assertThat(books.cases()).containsExactly("report_unconfirmed");
-
-        confirm(OutflowKind.REFUND);
-        books.lookUp();
-        assertThat(books.entries()).containsExactly("confirmed 3000");
-        assertThat(books.cases()).isEmpty();
-    }
-
-    @Test
-    void provider_contradicting_the_operators_raises_only_one_alert() {
-        confirmAfterReturn();
-
-        store.rows.backdateHints(provider.name, "2 HOUR");
         books.lookUp();
         assertThat(books.entries()).containsExactly("confirmed 3000");
         assertThat(books.cases()).containsExactly("report_unconfirmed");

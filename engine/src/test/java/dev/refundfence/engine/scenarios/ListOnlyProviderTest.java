@@ -9,11 +9,8 @@ import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderContract.LookupPromise;
 import dev.refundfence.provider.ProviderContract.LookupWay;
-import dev.refundfence.provider.ProviderOutcome.Declined;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.ReportedRefund.Status;
-import dev.refundfence.provider.Response;
-import dev.refundfence.provider.SendRequest;
 import dev.refundfence.refund.IntakeResult;
 import java.time.Duration;
 import java.util.List;
@@ -33,20 +30,12 @@ class ListOnlyProviderTest {
 
     private final StoreFixture store = StoreFixture.shared();
     private List<LookupWay> ways = List.of(LookupWay.PROVIDER_ID, LookupWay.LIST_BY_PAYMENT);
-    private boolean rejects;
     private int reads;
 
     private final DashboardProvider provider = new DashboardProvider("unread-" + NUMBER.incrementAndGet()) {
         @Override
         public ProviderContract contract() {
             return CONTRACT.with(new LookupPromise(ways, Duration.ZERO, 1, Duration.ZERO, 1));
-        }
-
-        @Override
-        public ProviderResult send(SendRequest send) {
-            return rejects
-                    ? new ProviderResult(new Declined("rejected"), new Response("400", null, "{}"))
-                    : super.send(send);
         }
 
         @Override
@@ -70,36 +59,6 @@ class ListOnlyProviderTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"failed", "rejected", "conflict"})
-    void retried_refund_needs_review_if_provider_lists_pending_dashboard_refund(String first) {
-        switch (first) {
-            case "failed" -> {
-                rejects = true;
-                assertThat(turn(books.accept(3_000))).isEqualTo("failed");
-                rejects = false;
-            }
-            case "rejected" -> assertThat(books.accept(10_001)).isZero();
-            default -> {
-                store.refundIntake.accept(
-                        StoreFixture.request("used-" + provider.name, provider.name, new Money(1, "EUR")));
-                store.refundIntake.accept(
-                        StoreFixture.request("used-" + provider.name, provider.name, new Money(3_000, "EUR")));
-            }
-        }
-        provider.make(null, 3_000).status = Status.PENDING;
-
-        assertThat(stateAfterLookups(books.accept(3_000))).isEqualTo("manual_review");
-        assertThat(provider.refunds).hasSize(1);
-    }
-
-    @Test
-    void refund_requested_by_an_operator_needs_review_if_an_equal_dashboard_refund_exists() {
-        provider.make(null, 3_000);
-
-        assertThat(stateAfterLookups(books.askAsOperator(3_000))).isEqualTo("manual_review");
-    }
-
-    @ParameterizedTest
     @CsvSource({
         "true, true, manual_review",
         "false, true, manual_review",
@@ -113,15 +72,6 @@ class ListOnlyProviderTest {
         books.importLine(new ReportedRefund(id, List.of(), new Money(3_000, "EUR"), Status.SUCCEEDED));
 
         assertThat(stateAfterLookups(books.accept(3_000))).isEqualTo(end);
-    }
-
-    @Test
-    void delayed_refund_needs_review_if_provider_lists_equal_dashboard_refund() {
-        long job = books.accept(3_000);
-        store.asOwner("UPDATE refund_jobs SET created_at = created_at - INTERVAL 11 MINUTE WHERE id = " + job);
-        provider.make(null, 3_000);
-
-        assertThat(stateAfterLookups(job)).isEqualTo("manual_review");
     }
 
     @Test

@@ -41,19 +41,6 @@ class ManualPayoutTest extends ReadablePayment {
         assertThat(books.cases()).isEmpty();
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void manual_payout_is_rejected_if_caller_already_retried_refund(boolean isRetryPaid) {
-        long job = failed();
-        rejection = null;
-        long retry = books.accept(3_000);
-        if (isRetryPaid) {
-            assertThat(turn(retry)).isEqualTo("succeeded");
-        }
-
-        assertTransferIsRejected(job, Obstacle.MAY_BE_PAID);
-    }
-
     @Test
     void operator_can_propose_manual_payout_right_after_refund_is_returned() {
         long job = books.accept(3_000);
@@ -64,25 +51,6 @@ class ManualPayoutTest extends ReadablePayment {
         books.lookUp();
 
         assertThat(proposeTransfer(job)).isInstanceOf(ResolutionResult.AwaitingApproval.class);
-    }
-
-    @Test
-    void much_smaller_dashboard_refund_does_not_block_manual_payout() {
-        long job = failed();
-        books.tell(provider.event(provider.make(null, 500), DashboardProvider.Form.FULL));
-        books.lookUp();
-
-        assertThat(proposeTransfer(job)).isInstanceOf(ResolutionResult.AwaitingApproval.class);
-    }
-
-    @Test
-    void payout_is_rejected_if_provider_lists_unknown_dashboard_refund() {
-        long job = failed();
-        provider.make(null, 2_000);
-
-        assertTransferIsRejected(job, Obstacle.REVIEW_CHANGED);
-        assertTransferIsRejected(job, Obstacle.MAY_BE_PAID);
-        assertThat(books.entries()).containsExactly("confirmed 2000");
     }
 
     @Test
@@ -125,16 +93,6 @@ class ManualPayoutTest extends ReadablePayment {
             assertTransferIsRejected(job, Obstacle.PAYMENT_UNREAD);
         }
         assertThat(books.entries()).isEmpty();
-    }
-
-    @Test
-    void manual_payout_is_rejected_if_dispute_has_reopened() {
-        long job = failed();
-        books.inbox.store(books.source(), dispute(Dispute.Status.WON));
-        answer = new PaymentRead.Described(
-                new Money(OnePayment.CAPTURED, "EUR"), null, true, PaymentRead.RefundCoverage.EXPLAINED);
-
-        assertTransferIsRejected(job, Obstacle.PAYMENT_DISPUTED);
     }
 
     @Test

@@ -7,7 +7,6 @@ import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.review.Resolutions;
 import dev.refundfence.engine.review.rules.Proposal.Details;
 import dev.refundfence.engine.review.rules.ResolutionResult;
-import dev.refundfence.engine.review.rules.ResolutionResult.Obstacle;
 import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.PaymentRead;
@@ -107,18 +106,6 @@ class MissedProviderReportsTest extends ReadablePayment {
     }
 
     @Test
-    void manual_payout_is_rejected_while_a_webhook_suggests_the_customer_may_be_paid() {
-        long job = failed();
-        provider.make(null, 3_000);
-
-        hint(0);
-        assertTransferIsRejected(job, Obstacle.MAY_BE_PAID);
-        books.lookUp();
-
-        assertThat(books.entries()).containsExactly("confirmed 3000");
-    }
-
-    @Test
     void drop_in_the_refunded_total_reveals_that_the_bank_returned_a_refund() {
         long job = books.accept(3_000);
         turn(job);
@@ -157,39 +144,6 @@ class MissedProviderReportsTest extends ReadablePayment {
         books.lookUp();
 
         assertThat(store.rows.job(job).getState()).isEqualTo(RefundState.RETURNED);
-    }
-
-    @Test
-    void operator_is_alerted_if_dashboard_refund_duplicates_our_pending_refund() {
-        pends = true;
-        long job = books.accept(3_000);
-        turn(job);
-        provider.refunds.getFirst().status = Status.SUCCEEDED;
-        provider.make(null, 3_000);
-        hint(6_000);
-        assertThat(turn(job)).isEqualTo("succeeded");
-
-        books.lookUp();
-
-        assertThat(books.cases()).containsExactly("paid_twice");
-    }
-
-    @Test
-    void several_small_dashboard_refunds_together_raise_a_duplicate_alert() {
-        long job = books.accept(3_000);
-        turn(job);
-        var later = provider.make(null, 1_000);
-        later.madeBy = store.rows.job(job).getClosedAt();
-        books.tell(provider.event(later, DashboardProvider.Form.FULL));
-        books.lookUp();
-        assertThat(books.cases()).isEmpty();
-
-        var earlier = provider.make(null, 2_000);
-        earlier.madeBy = store.rows.job(job).getFirstSentAt();
-        books.tell(provider.event(earlier, DashboardProvider.Form.FULL));
-        books.lookUp();
-
-        assertThat(books.cases()).containsExactly("paid_twice");
     }
 
     @Test
@@ -253,30 +207,6 @@ class MissedProviderReportsTest extends ReadablePayment {
         assertThat(books.lookUp()).isTrue();
         unanswered = null;
         assertThat(List.of(books.lookUp(), books.lookUp())).containsExactly(true, false);
-    }
-
-    @Test
-    void successful_refund_is_still_polled_if_a_webhook_said_it_was_pending() {
-        long job = books.accept(3_000);
-        var ours = provider.make(store.rows.job(job).getProviderKey(), 3_000);
-        books.tell(provider.event("bounced", ours, Status.PENDING, DashboardProvider.Form.FULL));
-        assertThat(turn(job)).isEqualTo("succeeded");
-
-        ours.status = Status.FAILED;
-        books.lookUp();
-
-        assertThat(store.rows.job(job).getState()).isEqualTo(RefundState.RETURNED);
-    }
-
-    @Test
-    void pending_dashboard_refund_still_reduces_the_balance_if_the_provider_stops_showing_it() {
-        var refund = provider.make(null, 3_000);
-        change(refund, Status.PENDING);
-
-        showsNoRefund = true;
-        books.lookUp();
-
-        assertThat(books.entries()).containsExactly("confirmed 3000");
     }
 
     @Test

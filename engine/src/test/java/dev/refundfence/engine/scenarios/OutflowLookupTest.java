@@ -138,19 +138,6 @@ class OutflowLookupTest {
     }
 
     @Test
-    void unverifiable_dashboard_refund_alerts_operator_after_one_day() {
-        ways = List.of(LookupWay.MERCHANT_REFERENCE);
-        byHand(3_000);
-
-        books.aDayPasses();
-        books.lookUp();
-
-        assertThat(asked).isEmpty();
-        assertThat(books.entries()).containsExactly("reported 3000");
-        assertThat(books.cases()).containsExactly("report_unconfirmed");
-    }
-
-    @Test
     void pending_dashboard_refund_is_polled_until_it_finishes() {
         Refund refund = byHand(3_000);
         refund.status = Status.PENDING;

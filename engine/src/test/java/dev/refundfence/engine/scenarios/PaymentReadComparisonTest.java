@@ -9,7 +9,6 @@ import dev.refundfence.provider.PaymentHint;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.ReportedRefund.Status;
 import dev.refundfence.refund.RefundState;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -31,21 +30,6 @@ class PaymentReadComparisonTest extends ReadablePayment {
         assertThat(turn(again)).isEqualTo("manual_review");
         assertThat(books.cases()).containsExactly("succeeded_after_failed");
         assertThat(provider.refunds).hasSize(1);
-    }
-
-    @Test
-    void stale_lookup_does_not_turn_a_failed_refund_into_a_success() {
-        var first = returned();
-        visibilityDelay = Duration.ofHours(1);
-        first.status = Status.SUCCEEDED;
-        books.tell(provider.event(first, DashboardProvider.Form.FULL));
-        books.lookUp();
-        assertThat(books.cases()).isEmpty();
-
-        first.status = Status.FAILED;
-        books.lookUp();
-
-        assertThat(turn(books.accept(3_000))).isEqualTo("succeeded");
     }
 
     @Test

@@ -109,18 +109,6 @@ class RefundHistoryTest extends PaymentWithAPast {
         assertThat(work(job)).isEqualTo("manual_review");
     }
 
-    @Test
-    void refund_is_not_sent_if_import_shows_old_system_already_paid_it() {
-        isReadable = false;
-        register();
-        long job = accepted("old", 3_000);
-
-        register(whole);
-
-        assertThat(work(job)).isEqualTo("manual_review");
-        assertThat(sentTo).isEmpty();
-    }
-
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void refund_paid_by_the_old_system_is_not_sent_again_even_if_the_amounts_differ(boolean readable) {

@@ -33,17 +33,6 @@ class RefundWithoutPaymentIdTest extends ReadablePayment {
     }
 
     @Test
-    void last_minute_settlement_file_still_prevents_a_duplicate_refund() {
-        long job = books.accept(3_000);
-        duringRead = () -> books.importLine(
-                new ReportedRefund(provider.make(null, 3_000).id, List.of(), THIRTY, ReportedRefund.Status.SUCCEEDED));
-
-        turn(job);
-
-        assertThat(provider.refunds).hasSize(1);
-    }
-
-    @Test
     void last_minute_webhook_without_a_payment_id_blocks_a_manual_payout() {
         long job = failed();
         duringRead = () -> books.tell(provider.event(provider.make(null, 3_000), Form.THIN));

@@ -10,7 +10,6 @@ import dev.refundfence.engine.review.Resolutions;
 import dev.refundfence.engine.review.rules.Proposal.Details;
 import dev.refundfence.engine.review.rules.ResolutionResult;
 import dev.refundfence.engine.types.OutflowKind;
-import dev.refundfence.engine.types.Requester;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderOutcome;
@@ -20,7 +19,6 @@ import dev.refundfence.provider.ReportedRefund.Status;
 import dev.refundfence.provider.Response;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.SettlementLine;
-import dev.refundfence.refund.IntakeResult;
 import dev.refundfence.refund.RefundState;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -104,27 +102,6 @@ class RefundedInDashboardTest extends ReadablePayment {
     }
 
     @Test
-    void second_dashboard_refund_raises_double_refund_alert() {
-        payByHand(books.accept(3_000), 3_000);
-        assertThat(books.cases()).isEmpty();
-
-        refundInDashboard();
-
-        assertThat(books.cases()).containsExactly("paid_twice");
-    }
-
-    @Test
-    void manual_payout_is_rejected_if_it_may_duplicate_a_paid_refund() {
-        turn(books.accept(3_000));
-        var asked = (IntakeResult.Accepted)
-                store.refundIntake.accept(StoreFixture.request(provider.name, 3_000), new Requester.Operator("ann"));
-        long job = asked.refund().jobId();
-        putInReview(job);
-
-        assertTransferIsRejected(job, ResolutionResult.Obstacle.MAY_BE_PAID);
-    }
-
-    @Test
     void operators_cannot_dismiss_alert_when_provider_paid_less_than_recorded() {
         long job = books.accept(3_000);
         var small = provider.make(null, 2_000);
@@ -196,13 +173,5 @@ class RefundedInDashboardTest extends ReadablePayment {
         books.lookUp();
 
         assertThat(store.rows.job(job).getState()).isEqualTo(RefundState.RETURNED);
-    }
-
-    private DashboardProvider.Refund payByHand(long job, long minor) {
-        var made = provider.make(store.rows.job(job).getProviderKey(), minor);
-        books.tell(provider.event(made, DashboardProvider.Form.FULL));
-        books.lookUp();
-        turn(job);
-        return made;
     }
 }

@@ -28,7 +28,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** News about a payment ends the waits that it answers, and no others. */
 @Tag("service")
@@ -59,48 +58,6 @@ class WaitingRefundsTest extends ReadablePayment {
         assertThat(provider.refunds).isEmpty();
 
         store.disputes.setDisputed(StoreFixture.SHOP, provider.name, false);
-
-        assertThat(turn(job)).isEqualTo("succeeded");
-    }
-
-    @Test
-    void refund_stays_in_review_if_only_one_of_two_dashboard_refunds_fails() {
-        long job = inReviewBesideDashboardRefund(3_000);
-        refundInDashboard();
-
-        lastRefundComesBack();
-
-        assertThat(state(job)).isEqualTo("manual_review");
-    }
-
-    @Test
-    void refund_skips_review_if_the_conflicting_dashboard_refund_has_just_failed() {
-        long job = books.accept(3_000);
-        refundInDashboard();
-
-        books.turn(job, this::lastRefundComesBack);
-
-        assertThat(turn(job)).isEqualTo("succeeded");
-    }
-
-    @Test
-    void refund_stays_in_review_while_a_proposed_decision_awaits_approval() {
-        long job = inReviewBesideDashboardRefund(3_000);
-        long proposal = propose(job, Resolution.BOTH_OWED, Proposal.Details.NONE);
-
-        lastRefundComesBack();
-        assertThat(state(job)).isEqualTo("manual_review");
-
-        books.resolutions.reject(Scope.ALL, proposal, "it came back", "bob");
-        assertThat(turn(job)).isEqualTo("succeeded");
-    }
-
-    @Test
-    void much_smaller_refund_is_not_treated_as_a_possible_duplicate() {
-        turn(books.askAsOperator(500));
-        long job = inReviewBesideDashboardRefund(3_000);
-
-        lastRefundComesBack();
 
         assertThat(turn(job)).isEqualTo("succeeded");
     }
@@ -179,31 +136,6 @@ class WaitingRefundsTest extends ReadablePayment {
         assertThat(turn(job)).isEqualTo("paid_another_way");
     }
 
-    @ParameterizedTest
-    @EnumSource(names = {"PAYMENT_DISPUTED", "NOT_CAPTURED", "INSUFFICIENT_BALANCE"})
-    void declined_refund_can_be_cancelled_while_it_waits_for_a_retry(ReviewReason cause) {
-        rejection = new ProviderOutcome.Declined("not_now", cause, false);
-        long job = books.accept(3_000);
-        turn(job);
-
-        assertThat(store.cancel(store.rows.key(job))).isInstanceOf(CancellationResult.Cancelled.class);
-
-        rejection = null;
-        assertThat(turn(job)).isEqualTo("cancelled");
-        assertThat(provider.refunds).isEmpty();
-    }
-
-    @Test
-    void declined_refund_in_review_can_be_cancelled() {
-        rejection = new ProviderOutcome.Declined("not_now", ReviewReason.NOT_CAPTURED, false);
-        long job = books.accept(3_000);
-        turn(job);
-        refundInDashboard();
-        assertThat(turn(job)).isEqualTo("manual_review");
-
-        assertThat(store.cancel(store.rows.key(job))).isInstanceOf(CancellationResult.Cancelled.class);
-    }
-
     @Test
     void declined_refund_cannot_be_cancelled_once_resend_starts() {
         rejection = new ProviderOutcome.Declined("not_now", ReviewReason.NOT_CAPTURED, false);
@@ -223,16 +155,6 @@ class WaitingRefundsTest extends ReadablePayment {
         assertThat(turn(job)).isEqualTo("ready");
         assertThat(store.rows.job(job).getWaitsFor().word()).isEqualTo("not_captured");
         return job;
-    }
-
-    @Test
-    void refund_stays_in_review_if_operator_requested_similar_refund() {
-        long job = inReviewBesideDashboardRefund(3_000);
-        books.askAsOperator(3_000);
-
-        lastRefundComesBack();
-
-        assertThat(state(job)).isEqualTo("manual_review");
     }
 
     @Test

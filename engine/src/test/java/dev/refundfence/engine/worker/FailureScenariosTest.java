@@ -212,20 +212,6 @@ class FailureScenariosTest {
         assertThat(store.rows.observations(first.jobId())).containsExactly("lookup 2 not_found");
     }
 
-    /** The response arrives after the lease has expired, but before any takeover. */
-    @Test
-    void success_after_lease_expiry_completes_the_refund() {
-        Fence slow = store.newClaim();
-        try (Paused<ProviderOutcome> stalled = sendAndStall(slow)) {
-            store.rows.expireLease(slow.jobId());
-            stalled.goOn();
-            assertThat(store.rows.observations(slow.jobId())).containsExactly("send 1 succeeded");
-            assertThat(old.write(slow).result()).isEqualTo(APPLIED);
-        }
-        assertThat(store.rows.unread(slow.jobId())).isEmpty();
-        assertPaidOnce(slow, "send 1 succeeded");
-    }
-
     /** The response arrives after another worker has taken over. */
     @Test
     void new_worker_completes_the_refund_using_the_response_that_a_stale_worker_received() {

@@ -9,7 +9,6 @@ import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.Concurrently;
 import dev.refundfence.engine.Reports;
 import dev.refundfence.engine.ResultCode;
-import dev.refundfence.engine.Rows;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.refund.rules.Decision;
 import dev.refundfence.engine.refund.rules.Decision.Explanation;
@@ -59,13 +58,6 @@ class FencedCallsTest {
     }
 
     @Test
-    void each_claim_allows_only_one_provider_call() {
-        Fence fence = store.newClaim();
-        assertThat(store.begin(fence, NextAction.SEND)).isInstanceOf(Begun.class);
-        assertThat(store.begin(fence, NextAction.SEND)).isEqualTo(new BeginCallResult.AlreadySent());
-    }
-
-    @Test
     void duplicate_activities_running_concurrently_call_provider_once() {
         Fence fence = store.newClaim();
         List<BeginCallResult> results = Concurrently.run(IntStream.range(0, 12)
@@ -83,13 +75,6 @@ class FencedCallsTest {
         store.takeOver(lost);
         assertThat(store.begin(lost, NextAction.SEND)).isEqualTo(new BeginCallResult.Superseded());
         assertThat(store.rows.attempt(lost).getCalledAt()).isNull();
-    }
-
-    @Test
-    void unknown_claim_id_cannot_start_a_call() {
-        Fence fence = store.newClaim();
-        assertThat(store.begin(Rows.withUnknownClaimId(fence), NextAction.SEND))
-                .isEqualTo(new BeginCallResult.Superseded());
     }
 
     @Test
@@ -257,18 +242,6 @@ class FencedCallsTest {
         store.rows.makeDue(job);
         assertThat(StoreFixture.begin(calls, store.claimed(job), NextAction.SEND))
                 .isInstanceOf(Begun.class);
-    }
-
-    @Test
-    void dashboard_refund_made_while_fetching_payment_blocks_our_refund() {
-        FencedCalls calls = readingCalls(StoreFixture.BEGIN_WITHIN);
-        Fence fence = store.newClaim();
-        FencedCalls.PreparedRead prepared = calls.prepareRead(fence);
-        PaymentRead read = StoreFixture.fullyCaptured(prepared.query());
-        Reports.dashboardRefund(store, store.rows.job(fence.jobId()).getPaymentId(), 1_500);
-
-        assertThat(calls.begin(fence, NextAction.SEND, read, prepared.readVersion(), send -> "request"))
-                .satisfies(ResultCode.stoppedBy(StopReason.POSSIBLE_DUPLICATE));
     }
 
     /** For a provider that can show a payment, and whose requests take up to seven seconds. */

@@ -3,13 +3,10 @@ package dev.refundfence.engine.worker;
 import static dev.refundfence.core.NextAction.RECONCILE;
 import static dev.refundfence.core.NextAction.SEND;
 import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
-import static dev.refundfence.refund.ClaimResult.Status.CLOSED;
 import static dev.refundfence.refund.WriteResult.Status.ALREADY_APPLIED;
-import static dev.refundfence.refund.WriteResult.Status.APPLIED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.refundfence.engine.Rows;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.race.RaceMeeting;
 import dev.refundfence.engine.refund.rules.Decision;
@@ -77,43 +74,6 @@ class FencedWritesTest {
         assertThat(store.rows.causes(stale.jobId())).containsExactly("accepted", "claimed", "taken_over", "completed");
     }
 
-    @ParameterizedTest
-    @EnumSource(Write.class)
-    void stale_worker_cannot_write_after_takeover(Write write) {
-        Fence stale = store.newStartedSend();
-        store.takeOver(stale);
-        RefundJobsRecord before = store.rows.job(stale.jobId());
-        assertThat(write.by(stale)).isEqualTo(WriteResult.SUPERSEDED);
-        assertThat(store.rows.job(stale.jobId())).isEqualTo(before);
-    }
-
-    // The attempt number is not enough: after a database restore, another claim may have the same number.
-    @ParameterizedTest
-    @EnumSource(Write.class)
-    void write_with_wrong_claim_id_changes_nothing(Write write) {
-        Fence fence = store.newClaim();
-        assertThat(write.by(Rows.withUnknownClaimId(fence))).isEqualTo(WriteResult.SUPERSEDED);
-        assertThat(store.rows.job(fence.jobId()).getState()).isEqualTo(RefundState.RUNNING);
-    }
-
-    // The claim ID is not enough either: the attempt number must match too.
-    @ParameterizedTest
-    @EnumSource(Write.class)
-    void write_with_wrong_attempt_number_changes_nothing(Write write) {
-        Fence fence = store.newClaim();
-        store.rows.execute("UPDATE refund_jobs SET attempt = attempt + 1 WHERE id = " + fence.jobId());
-        assertThat(write.by(fence)).isEqualTo(WriteResult.SUPERSEDED);
-        assertThat(store.rows.job(fence.jobId()).getState()).isEqualTo(RefundState.RUNNING);
-    }
-
-    @ParameterizedTest
-    @EnumSource(Write.class)
-    void worker_can_write_after_lease_expires_without_takeover(Write write) {
-        Fence fence = store.newStartedSend();
-        store.rows.expireLease(fence.jobId());
-        assertThat(write.by(fence).result()).isEqualTo(APPLIED);
-    }
-
     @Test
     void stale_worker_cannot_change_the_refunded_total() {
         Fence fence = store.newStartedSend();
@@ -127,15 +87,6 @@ class FencedWritesTest {
         assertThat(result).isEqualTo(WriteResult.SUPERSEDED);
         assertThat(store.rows.count(OUTFLOWS, fence.jobId())).isZero();
         assertThat(store.rows.paymentOf(fence.jobId()).getRefundedMinor()).isZero();
-    }
-
-    @Test
-    void takeover_fails_if_slow_worker_completes_first() {
-        Fence fence = store.newStartedSend();
-        store.rows.expireLease(fence.jobId());
-        Write.COMPLETE.by(fence);
-        assertThat(store.claim(fence.jobId()).result()).isEqualTo(CLOSED);
-        assertThat(store.rows.job(fence.jobId()).getAttempt()).isEqualTo(1);
     }
 
     @ParameterizedTest

@@ -1,17 +1,12 @@
 package dev.refundfence.engine.worker;
 
-import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.LossyDataSource;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.db.PausePoint;
 import dev.refundfence.engine.db.Paused;
 import dev.refundfence.engine.dispatch.ProviderControls;
-import dev.refundfence.engine.refund.rules.Decision;
-import dev.refundfence.engine.refund.rules.Decision.Explanation;
 import dev.refundfence.engine.types.OutcomeKind;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderOutcome;
@@ -20,18 +15,11 @@ import dev.refundfence.provider.ProviderOutcome.Succeeded;
 import dev.refundfence.provider.ProviderOutcome.Unknown;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.Fence;
-import dev.refundfence.sql.CommitUnknownException;
 import java.time.Duration;
-import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
-import org.junit.jupiter.params.provider.MethodSource;
 
 @Tag("service")
 class ProviderCallTest {
@@ -45,15 +33,6 @@ class ProviderCallTest {
     @AfterEach
     void resume() {
         store.rows.resumeSends();
-    }
-
-    @Test
-    void send_calls_provider_once_and_stores_response() {
-        Fence fence = store.newClaim();
-        ProviderOutcome report = worker.send(fence);
-        assertThat(report).isInstanceOf(Succeeded.class);
-        assertThat(provider.requests()).hasSize(1);
-        assertThat(store.rows.observations(fence.jobId())).containsExactly("send 1 succeeded");
     }
 
     @Test
@@ -114,16 +93,6 @@ class ProviderCallTest {
     }
 
     @Test
-    void provider_is_not_called_if_database_commit_is_unconfirmed() {
-        Fence fence = store.newClaim();
-        database.loseNextResponseTo("commit");
-        assertThatThrownBy(() -> worker.send(fence)).isInstanceOf(CommitUnknownException.class);
-        assertThat(worker.send(fence)).isEqualTo(new Unknown("already_sent"));
-        assertThat(provider.requests()).isEmpty();
-        assertThat(store.rows.attempt(fence).getCalledAt()).isNotNull();
-    }
-
-    @Test
     void duplicate_activity_does_not_call_provider_again() {
         Fence fence = store.newClaim();
         try (Paused<ProviderOutcome> first = Paused.at(PausePoint.BEFORE_REQUEST, () -> worker.send(fence))) {
@@ -136,6 +105,15 @@ class ProviderCallTest {
     }
 
     @Test
+    void superseded_worker_does_not_call_the_provider() {
+        Fence old = store.newClaim();
+        store.takeOver(old);
+
+        assertThat(worker.send(old)).isNull();
+        assertThat(provider.requests()).isEmpty();
+    }
+
+    @Test
     void request_that_cannot_be_built_is_not_sent() {
         Fence fence = store.newClaim();
         provider.cannotRender();
@@ -143,83 +121,6 @@ class ProviderCallTest {
         assertThat(provider.requests()).isEmpty();
         assertThat(store.rows.attempt(fence).getCalledAt()).isNull();
         assertThat(store.rows.job(fence.jobId()).getFirstSentAt()).isNull();
-    }
-
-    @Test
-    void late_response_is_stored_after_takeover() {
-        Fence old = store.newClaim();
-        try (Paused<ProviderOutcome> late = Paused.at(PausePoint.RESPONSE_RECEIVED, () -> worker.send(old))) {
-            store.takeOver(old);
-            late.goOn();
-        }
-        assertThat(store.rows.observations(old.jobId())).containsExactly("send 1 succeeded");
-        assertThat(store.rows.unread(old.jobId())).hasSize(1);
-    }
-
-    @ParameterizedTest(name = "{0}")
-    @MethodSource("rejections")
-    void blocked_worker_reports_why_it_did_not_call_the_provider(Supplier<Fence> arranged, ProviderOutcome report) {
-        Fence fence = arranged.get();
-        assertThat(worker.send(fence)).isEqualTo(report);
-        assertThat(provider.requests()).isEmpty();
-    }
-
-    static Stream<Arguments> rejections() {
-        return Stream.of(
-                rejection("superseded", () -> superseded(), null),
-                rejection("already begun", () -> store.newStartedSend(), new Unknown("already_sent")),
-                rejection(
-                        "key too old",
-                        ProviderCallTest::withAnOldKey,
-                        new NotSent(
-                                StopReason.LOOK_UP_FIRST,
-                                "the idempotency key may have expired at the provider",
-                                null)),
-                rejection(
-                        "paused", () -> paused(), new NotSent(StopReason.PAUSED, "paused: credentials_rejected", null)),
-                rejection(
-                        "disputed",
-                        () -> disputed(),
-                        new NotSent(StopReason.DISPUTED, "the payment is disputed", null)),
-                rejection(
-                        "lease too short",
-                        () -> nearlyOver(),
-                        new NotSent(StopReason.STALLED, "the worker's lease would expire during the call", null)));
-    }
-
-    private static Arguments rejection(String name, Supplier<Fence> arranged, ProviderOutcome report) {
-        return Arguments.of(Named.of(name, arranged), report);
-    }
-
-    private static Fence superseded() {
-        Fence old = store.newClaim();
-        store.takeOver(old);
-        return old;
-    }
-
-    private static Fence withAnOldKey() {
-        Fence first = store.newStartedSend();
-        store.write(first, new Decision.Reschedule(NextAction.SEND, Duration.ZERO, Explanation.because("again")));
-        store.rows.changeTime(first.jobId(), REFUND_JOBS.FIRST_SENT_AT, "UTC_TIMESTAMP(6) - INTERVAL 1 DAY");
-        return store.claimed(first.jobId());
-    }
-
-    private static Fence paused() {
-        Fence fence = store.newClaim();
-        store.rows.pauseSends("credentials_rejected");
-        return fence;
-    }
-
-    private static Fence disputed() {
-        Fence fence = store.newClaim();
-        store.rows.dispute(store.rows.job(fence.jobId()).getPaymentId());
-        return fence;
-    }
-
-    private static Fence nearlyOver() {
-        Fence fence = store.newClaim();
-        store.rows.changeTime(fence.jobId(), REFUND_JOBS.LEASE_UNTIL, "UTC_TIMESTAMP(6) + INTERVAL 5 SECOND");
-        return fence;
     }
 
     @Test

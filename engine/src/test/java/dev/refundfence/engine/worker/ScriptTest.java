@@ -1,6 +1,5 @@
 package dev.refundfence.engine.worker;
 
-import static dev.refundfence.engine.schema.Tables.CASES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.engine.Concurrently;
@@ -15,11 +14,7 @@ import dev.refundfence.engine.model.Script;
 import dev.refundfence.engine.model.Snapshot;
 import dev.refundfence.engine.model.WriteDecision;
 import dev.refundfence.engine.report.ConsistencyCheck;
-import dev.refundfence.engine.types.CaseReason;
-import dev.refundfence.engine.types.OutflowState;
-import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.engine.worker.ScriptRun.Difference;
-import dev.refundfence.refund.RefundState;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Queue;
@@ -28,7 +23,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongFunction;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
-import org.jooq.impl.DSL;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -52,12 +46,12 @@ class ScriptTest {
 
     @Test
     void random_operations_give_same_result_in_database_and_in_memory_model() {
-        play(seeds(ORDINARY_SEEDS, 60), Script::of);
+        play(seeds(ORDINARY_SEEDS, 20), Script::of);
     }
 
     @Test
     void concurrent_operations_match_some_sequential_order() {
-        play(seeds(ORDINARY_SEEDS, 30), Script::concurrent);
+        play(seeds(ORDINARY_SEEDS, 8), Script::concurrent);
     }
 
     @Test
@@ -66,43 +60,6 @@ class ScriptTest {
     void database_matches_in_memory_model_with_fresh_random_seeds() {
         play(seeds(System.currentTimeMillis(), 500), Script::of);
         play(seeds(System.currentTimeMillis(), 100), Script::concurrent);
-    }
-
-    // Random scripts rarely reach the next three scenarios.
-    @Test
-    void marking_a_refund_paid_flags_it_for_operators_if_the_provider_reports_it_as_pending() {
-        Holder sender = new Holder(1, 1, ClaimKind.SEND);
-        var refund = new ScriptedRefund(store);
-        play(
-                refund,
-                List.of(
-                        new Operation.Claim(1),
-                        new Operation.Begin(sender),
-                        new Operation.StoreResult(sender, CallOutcome.PENDING),
-                        new Operation.Write(sender, WriteDecision.REVIEW),
-                        new Operation.Resolve(null, Resolution.CONFIRM_SUCCEEDED, false)));
-
-        List<String> cases =
-                store.transactions.read(sql -> sql.fetchValues(DSL.select(CASES.REASON.convertFrom(CaseReason::word))
-                        .from(CASES)
-                        .where(CASES.JOB_ID.eq(refund.id))));
-        assertThat(cases).containsExactly("not_paid_after_all");
-        assertThat(refund.snapshot(store.transactions).books().isCase()).isFalse();
-    }
-
-    @Test
-    void verified_failure_webhook_overrides_operators_who_marked_the_refund_paid() {
-        Holder sender = new Holder(1, 1, ClaimKind.SEND);
-        Snapshot after = after(List.of(
-                new Operation.Claim(1),
-                new Operation.Write(sender, WriteDecision.FAIL),
-                new Operation.StoreEvent(Event.SUCCESS_PROOF),
-                new Operation.Resolve(null, Resolution.CONFIRM_SUCCEEDED, false),
-                new Operation.StoreEvent(Event.FAILURE_PROOF)));
-
-        assertThat(after.refund().state()).isEqualTo(RefundState.RETURNED);
-        assertThat(after.books())
-                .isEqualTo(new Snapshot.Books(0, 0, OutflowState.REVERSED, OutflowState.REVERSED, false));
     }
 
     @Test

@@ -101,10 +101,6 @@ public final class ScriptedGateway implements ProviderGateway {
         };
     }
 
-    public void cannotLookUp() {
-        contract = StoreFixture.CONTRACT.with(ProviderContract.LookupPromise.NONE);
-    }
-
     /** Declares in the contract that payments can be read. */
     public ScriptedGateway readingPayments() {
         contract = StoreFixture.CONTRACT.with(new ProviderContract.Capabilities(true, true, Map.of(), true));
