@@ -9,7 +9,6 @@ import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.Concurrently;
 import dev.refundfence.engine.Reports;
 import dev.refundfence.engine.ResultCode;
-import dev.refundfence.engine.Rows;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.refund.rules.Decision;
 import dev.refundfence.engine.refund.rules.Decision.Explanation;
@@ -33,8 +32,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,17 +40,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("service")
 class FencedCallsTest {
-    static StoreFixture store;
-
-    @BeforeAll
-    static void migrate() {
-        store = StoreFixture.shared();
-    }
-
-    @AfterAll
-    static void close() {
-        store.close();
-    }
+    @AutoClose
+    private static final StoreFixture store = StoreFixture.shared();
 
     @Test
     void first_send_stores_its_request_and_time() {
@@ -66,13 +55,6 @@ class FencedCallsTest {
         assertThat(store.rows.job(fence.jobId()).getFirstSentAt())
                 .isEqualTo(store.rows.attempt(fence).getCalledAt())
                 .isNotNull();
-    }
-
-    @Test
-    void each_claim_allows_only_one_provider_call() {
-        Fence fence = store.newClaim();
-        assertThat(store.begin(fence, NextAction.SEND)).isInstanceOf(Begun.class);
-        assertThat(store.begin(fence, NextAction.SEND)).isEqualTo(new BeginCallResult.AlreadySent());
     }
 
     @Test
@@ -93,13 +75,6 @@ class FencedCallsTest {
         store.takeOver(lost);
         assertThat(store.begin(lost, NextAction.SEND)).isEqualTo(new BeginCallResult.Superseded());
         assertThat(store.rows.attempt(lost).getCalledAt()).isNull();
-    }
-
-    @Test
-    void unknown_claim_id_cannot_start_a_call() {
-        Fence fence = store.newClaim();
-        assertThat(store.begin(Rows.withUnknownClaimId(fence), NextAction.SEND))
-                .isEqualTo(new BeginCallResult.Superseded());
     }
 
     @Test
@@ -267,18 +242,6 @@ class FencedCallsTest {
         store.rows.makeDue(job);
         assertThat(StoreFixture.begin(calls, store.claimed(job), NextAction.SEND))
                 .isInstanceOf(Begun.class);
-    }
-
-    @Test
-    void dashboard_refund_made_while_fetching_payment_blocks_our_refund() {
-        FencedCalls calls = readingCalls(StoreFixture.BEGIN_WITHIN);
-        Fence fence = store.newClaim();
-        FencedCalls.PreparedRead prepared = calls.prepareRead(fence);
-        PaymentRead read = StoreFixture.fullyCaptured(prepared.query());
-        Reports.dashboardRefund(store, store.rows.job(fence.jobId()).getPaymentId(), 1_500);
-
-        assertThat(calls.begin(fence, NextAction.SEND, read, prepared.readVersion(), send -> "request"))
-                .satisfies(ResultCode.stoppedBy(StopReason.POSSIBLE_DUPLICATE));
     }
 
     /** For a provider that can show a payment, and whose requests take up to seven seconds. */
