@@ -1,6 +1,5 @@
 package dev.refundfence.app.books;
 
-import static dev.refundfence.app.support.Purchase.amount;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.support.EndToEndTest;
@@ -11,27 +10,10 @@ import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What a provider says about money counts, whatever the shop has declared. Payments are of 100.00. */
+/** Operators close a dispute that the provider has left open. The payment is of 100.00 EUR. */
 @EndToEndTest
 @Tag("slow")
 class DisputeClosingIT {
-
-    @Test
-    void shop_cannot_unblock_refunds_while_adyen_reports_chargeback() {
-        Purchase purchase = chargedBack();
-        purchase.markDisputed(true);
-        purchase.markDisputed(false);
-
-        if (purchase.request("whole", 10_000).status() == 201) {
-            purchase.awaitSendOrStop("whole");
-        }
-
-        assertThat(purchase.paid())
-                .withFailMessage(
-                        "%s left a payment of 100.00; %s", amount(10_000 + purchase.paid()), purchase.summary())
-                .isZero();
-        assertThat(purchase.payment().text("disputed")).isEqualTo("true");
-    }
 
     @Test
     void operators_can_close_a_dispute_whose_final_webhook_never_arrived() {

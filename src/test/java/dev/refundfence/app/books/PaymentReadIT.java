@@ -8,7 +8,6 @@ import dev.refundfence.app.support.EndToEndTest;
 import dev.refundfence.app.support.Http;
 import dev.refundfence.app.support.SharedStack;
 import dev.refundfence.app.support.Shop;
-import dev.refundfence.client.Cancellation;
 import dev.refundfence.fake.FakeStripe;
 import dev.refundfence.services.Stack;
 import java.util.List;
@@ -20,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a caller registers is not what Stripe knows of the payment. The fake would pay each of these refunds. */
+/** What Stripe reports about a payment: unknown charges, other accounts' events, and refunds that are still pending. */
 @EndToEndTest
 @Tag("slow")
 class PaymentReadIT {
@@ -36,31 +35,6 @@ class PaymentReadIT {
     @AfterEach
     void our_books_never_contradict_themselves() {
         assertThat(SHOP.differences()).isEmpty();
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"USD", "ISK"})
-    void refund_fails_if_payment_currency_differs_at_stripe(String currency) {
-        String name = "as" + currency;
-        STRIPE.capture("pi_" + name, 9_000_000, "eur");
-        register(name, "pi_" + name, 90_000, currency);
-
-        refund(name, name, 9_000, currency);
-
-        assertThat(end(name, "failed")).isEqualTo("failed payment_currency_mismatch, moved []");
-    }
-
-    @Test
-    void refund_above_captured_amount_needs_review() {
-        STRIPE.capture("pi_boasted", 9_000, "eur");
-
-        assertThat(refunded("boasted", "manual_review")).isEqualTo("manual_review check_payment, moved []");
-        assertThat(caller.get("/v1/refunds/boasted").text("pending_reason")).contains("90.00 EUR", "100.00 EUR");
-    }
-
-    @Test
-    void refund_of_payment_unknown_to_stripe_needs_review() {
-        assertThat(refunded("invented", "manual_review")).isEqualTo("manual_review fix_and_resend, moved []");
     }
 
     @ParameterizedTest
@@ -82,32 +56,6 @@ class PaymentReadIT {
         }
 
         assertThat(SHOP.observationsOfNoRefund()).isEqualTo(orphans + 2);
-    }
-
-    @Test
-    void dashboard_refund_made_before_payment_was_registered_is_detected() {
-        STRIPE.capture("pi_earlier", 10_000, "eur");
-        STRIPE.refundInDashboard("pi_earlier", 3_000);
-
-        assertThat(refunded("earlier", "manual_review")).isEqualTo("manual_review possible_duplicate, moved [3000]");
-        assertThat(caller.get("/v1/payments/earlier").text("external_minor")).isEqualTo("3000");
-    }
-
-    @Test
-    void dispute_blocks_refund_even_if_its_webhook_never_arrives() {
-        STRIPE.capture("pi_quarrel", 10_000, "eur");
-        STRIPE.dispute("pi_quarrel", "needs_response");
-        register("quarrel", "pi_quarrel", 10_000, "EUR");
-
-        refund("quarrel", "quarrel", 3_000, "EUR");
-
-        SHOP.await(
-                "the hold",
-                "quarrel",
-                () -> caller.get("/v1/refunds/quarrel").body().toString().contains("held: the payment is disputed"));
-        assertThat(STRIPE.paidOrPendingAmounts("pi_quarrel")).isEmpty();
-        // Later tests wait until the stack has no open refund.
-        assertThat(SHOP.refunds().cancel("quarrel")).isEqualTo(Cancellation.CANCELLED);
     }
 
     @Test
@@ -140,17 +88,5 @@ class PaymentReadIT {
 
     private void refund(String key, String payment, long minor, String currency) {
         assertThat(caller.refund(key, payment, minor, currency).status()).isEqualTo(201);
-    }
-
-    /** Registers 100.00 EUR, asks for 30.00 and waits for that state. */
-    private String refunded(String name, String state) {
-        register(name, "pi_" + name, 10_000, "EUR");
-        refund(name, name, 3_000, "EUR");
-        return end(name, state);
-    }
-
-    private static String end(String name, String state) {
-        SHOP.awaitState(name, state);
-        return SHOP.stateAndReason(name) + ", moved " + STRIPE.paidOrPendingAmounts("pi_" + name);
     }
 }

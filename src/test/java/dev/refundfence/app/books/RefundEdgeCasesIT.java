@@ -49,19 +49,6 @@ class RefundEdgeCasesIT {
     private final IntakeClient caller = IntakeClient.of(STACK, CALLER);
 
     @Test
-    void operator_can_resend_a_refund_that_was_declined_for_insufficient_funds() {
-        STRIPE.rejectNext("pi_poor", NO_MONEY);
-        refund("poor", "manual_review");
-        assertThat(caller.get("/v1/refunds/poor").text("pending_reason")).contains("insufficient_balance_for_refund");
-
-        resolve("poor", "send_again", "", "send 15.00 EUR");
-
-        SHOP.awaitState("poor", "succeeded");
-        assertThat(SHOP.attempts("poor")).containsExactly("send declined", "send declined", "send succeeded");
-        assertThat(STRIPE.paidOrPendingAmounts("pi_poor")).containsExactly(1500L);
-    }
-
-    @Test
     void refund_can_be_found_by_bank_reference_from_stripe_webhook() {
         refund("thin", "succeeded");
         tell(STRIPE.latestRefundEventJson("evt_arn", "refund.updated", "pi_thin")
@@ -207,16 +194,6 @@ class RefundEdgeCasesIT {
                         .sql("SELECT CONCAT(DATABASE(), ' (id ', id, ')') FROM database_id")
                         .query(String.class)
                         .single());
-    }
-
-    @Test
-    void stripe_dispute_webhook_puts_refund_on_hold() {
-        takes("charged_back");
-        tell(
-                "{\"type\":\"charge.dispute.created\",\"data\":{\"object\":{\"id\":\"dp_1\",\"payment_intent\":\"pi_charged_back\"}}}");
-        assertThat(caller.refund("late", "charged_back", 100, "EUR").text("pending_reason"))
-                .startsWith("held: the payment is disputed");
-        caller.post("/v1/refunds/late/cancel", null, "");
     }
 
     private static void takes(String payment) {

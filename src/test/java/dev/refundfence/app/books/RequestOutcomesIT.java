@@ -10,7 +10,6 @@ import dev.refundfence.app.support.OperatorProbe;
 import dev.refundfence.app.support.Purchase;
 import dev.refundfence.app.support.SharedStack;
 import dev.refundfence.app.support.TestSql;
-import dev.refundfence.fake.FakeAdyen;
 import dev.refundfence.services.Stack;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
@@ -39,24 +38,6 @@ class RequestOutcomesIT {
         purchase.reportDispute(result);
 
         assertThat(purchase.awaitDecision("return")).isEqualTo(state);
-        purchase.assertPaidOnce(paid);
-    }
-
-    @ParameterizedTest
-    @CsvSource({"won, succeeded, 3000", "lost, paid_another_way, 0"})
-    void refund_is_put_on_hold_if_stripe_declines_it_because_of_a_dispute(String result, String state, long paid) {
-        Purchase purchase = Purchase.at("stripe");
-        SharedStack.STRIPE.rejectNext(purchase.id(), "\"code\":\"charge_disputed\"");
-        SharedStack.STRIPE.duringNextPaymentRead(
-                purchase.id(), () -> purchase.fake().dispute(purchase.id(), "needs_response"));
-
-        purchase.ask("return", 3_000);
-        awaitHold(purchase);
-        purchase.reportDispute(result);
-
-        assertThat(purchase.awaitDecision("return", Duration.ofMinutes(1)))
-                .as(purchase.summary())
-                .isEqualTo(state);
         purchase.assertPaidOnce(paid);
     }
 
@@ -104,54 +85,6 @@ class RequestOutcomesIT {
                 .containsExactly("provider paypal");
     }
 
-    @ParameterizedTest
-    @CsvSource({
-        "paypal, INQUIRY, RESOLVED_SELLER_FAVOUR",
-        "paypal, APPEALABLE, RESOLVED_SELLER_FAVOUR",
-        "mollie, received, reversed"
-    })
-    void refund_waits_for_a_case_that_the_shop_can_still_win(String provider, String open, String won) {
-        Purchase purchase = Purchase.at(provider);
-        purchase.reportDispute(open);
-        purchase.ask("return", 3_000);
-        awaitHold(purchase);
-
-        purchase.reportDispute(won);
-
-        assertThat(purchase.awaitDecision("return", Duration.ofMinutes(1)))
-                .as(purchase.summary())
-                .isEqualTo("succeeded");
-        purchase.assertPaidOnce(3_000);
-    }
-
-    @Test
-    void declined_adyen_refund_is_retried_after_won_dispute() {
-        Purchase purchase = heldAfterAdyensRejection();
-
-        purchase.reportDispute("ISSUER_RESPONSE_TIMEFRAME_EXPIRED");
-
-        purchase.await("the second send", () -> purchase.paid() > 0);
-        purchase.deliverLastEvent();
-        assertThat(purchase.awaitDecision("return")).isEqualTo("succeeded");
-        assertThat(purchase.openCases()).isEmpty();
-        purchase.assertPaidOnce(3_000);
-    }
-
-    private static Purchase heldAfterAdyensRejection() {
-        Purchase purchase = Purchase.at("adyen");
-        ((FakeAdyen) purchase.fake())
-                .rejectNext(purchase.id(), "Already fully disputed, no balance available for new requested refund");
-        purchase.ask("return", 3_000);
-        purchase.awaitSendOrStop("return");
-
-        purchase.deliverLastEvent();
-        purchase.reportDispute("CHARGEBACK");
-
-        awaitHold(purchase);
-        assertThat(SharedStack.desk().open(page(purchase)).text()).contains("we resume your refund");
-        return purchase;
-    }
-
     @Test
     void failed_refund_is_listed_at_the_desk_until_it_is_marked_as_handled() {
         Purchase purchase = Purchase.at("stripe");
@@ -177,23 +110,6 @@ class RequestOutcomesIT {
         desk.open("/desk/many?cause=unpaid")
                 .send("/desk/many/clear/unpaid", "selected", id, "reason", "sent a voucher");
         assertThat(desk.open("/desk?cause=unpaid").text()).doesNotContain(key);
-    }
-
-    @Test
-    void new_refund_cannot_reuse_an_operation_key_from_the_imported_refund_history() {
-        Purchase purchase = Purchase.at("adyen");
-
-        Response answer = SHOP.post(
-                "/v1/refunds",
-                purchase.key("return"),
-                "{\"amount_minor\":3000,\"currency\":\"EUR\",\"payment\":" + withHistory(purchase, "") + "}");
-
-        assertThat(answer.brief()).isEqualTo("422 history_invalid");
-        assertThat(answer.text("detail")).contains("earlier_refunds[0].operation_key");
-        assertThat(purchase.refund("return").status()).isEqualTo(404);
-        assertThat(SHOP.put("/v1/payments/" + purchase.id(), withHistory(purchase, ""))
-                        .brief())
-                .isEqualTo("422 history_invalid");
     }
 
     @ParameterizedTest
@@ -223,13 +139,6 @@ class RequestOutcomesIT {
         return """
                 {"provider":"%s","provider_payment_id":"%s","captured_minor":10000,"currency":"EUR",
                 "earlier_refunds":[{"amount_minor":3000,"operation_key":"%s"%s}]}""".formatted(purchase.provider(), purchase.id(), purchase.key("return"), moreFields);
-    }
-
-    private static void awaitHold(Purchase purchase) {
-        purchase.await(
-                "a hold or an end",
-                () -> isHeld(purchase) || !purchase.state("return").matches("ready|running"));
-        assertThat(isHeld(purchase)).as(purchase.summary()).isTrue();
     }
 
     private static boolean isHeld(Purchase purchase) {

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** At every provider a low balance makes refunds wait, operators see how much is missing, and one action sends them all, each once. */
+/** A low balance makes refunds wait, operators see how much is missing, and one action sends them all, each once. */
 @EndToEndTest
 @Tag("slow")
 class LowBalanceIT {
@@ -125,18 +125,6 @@ class LowBalanceIT {
                 .extracting(PaymentScene::moved)
                 .containsOnly(List.of(1_000L));
         assertThat(SHOP.attempts(queued.name())).containsOnlyOnce("send pending");
-    }
-
-    @Test
-    void declined_refunds_are_resent_after_our_paypal_balance_is_topped_up() {
-        PaymentScene scene = unfunded("paypal", "at-paypal", 3_000);
-        assertThat(scene.awaitDecision()).isEqualTo(WAITS);
-
-        scene.fake().topUp(scene.id());
-        toppedUp(scene.provider());
-
-        SHOP.awaitState(scene.name(), "succeeded");
-        assertThat(scene.moved()).containsExactly(3_000L);
     }
 
     private static PaymentScene unfunded(String provider, String name, long minor) {

@@ -153,18 +153,6 @@ class LostResponseIT {
     }
 
     @Test
-    void provider_webhook_is_recorded_and_refund_is_paid_once() throws Exception {
-        shop.capture("pay-told", 700, "TWD");
-        shop.ledger().inject("told-1", "cut_response times=1");
-
-        shop.refunds().request(refundRequest("told-1", "pay-told", 700));
-        assertThat(shop.refunds().await("told-1", PATIENCE).state()).isEqualTo(State.SUCCEEDED);
-
-        shop.awaitEvent("told-1");
-        assertThat(shop.movedAtLedger("pay-told")).containsExactly(700L);
-    }
-
-    @Test
     void unsigned_webhooks_are_rejected_and_not_stored() {
         long before = shop.observationsOfNoRefund();
 

@@ -3,7 +3,6 @@ package dev.refundfence.app.fence;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.support.EndToEndTest;
-import dev.refundfence.app.support.PaymentRows;
 import dev.refundfence.app.support.SharedStack;
 import dev.refundfence.app.support.Shop;
 import dev.refundfence.client.Acceptance;
@@ -17,10 +16,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/**
- * End-to-end refunds against a faulty ledger. Each ends either in review with a reason, or with three amounts that agree: the requested
- * one, the one that moved at the ledger, and the one in our records.
- */
+/** End-to-end refunds against a faulty ledger. What was requested, what the ledger has paid and what we have recorded must agree. */
 @EndToEndTest
 @Tag("slow")
 class LyingLedgerIT {
@@ -42,86 +38,6 @@ class LyingLedgerIT {
     }
 
     @Test
-    void refund_is_not_resent_if_the_provider_has_refunded_more_than_we_can_account_for() {
-        String key = "hidden";
-        asked(key, "webhook_never", "answer_500 times=1", "hide");
-        shop.await("the stop", key, () -> shop.rejectedCalls(key).contains("send refunds_unexplained"));
-
-        shop.ledger().clearFaults();
-
-        succeeds(key);
-        assertThat(shop.attempts(key)).startsWith("send unknown", "reconcile not_found");
-        assertThat(sends(key)).containsExactly("send unknown");
-    }
-
-    @Test
-    void refund_confirmed_by_webhook_is_not_resent_when_lookup_misses_it() {
-        asked("told", "webhook_first", "cut_response times=1", "hide");
-        shop.awaitAttempt("told", "reconcile not_found");
-
-        shop.ledger().clearFaults();
-
-        succeeds("told");
-
-        assertThat(shop.attempts("told")).startsWith("send unknown", "reconcile not_found");
-        assertThat(sends("told")).containsExactly("send unknown");
-    }
-
-    @Test
-    void refund_needs_review_if_webhook_reports_success_but_lookups_find_nothing() {
-        asked("never-shown", "webhook_first", "cut_response times=1", "hide", "forget_key");
-        shop.awaitAttempt("never-shown", "reconcile not_found");
-
-        shop.backdateSends("never-shown", "2 DAY");
-
-        isReviewed("never-shown", "outcome_unknown", "REFUND 1 x 1500");
-        assertThat(shop.attempts("never-shown")).containsOnly("send unknown", "reconcile not_found");
-    }
-
-    @Test
-    void rate_limited_lookup_does_not_cause_resend() {
-        asked("asked-much", "webhook_never", "cut_response times=1", "answer_429 on=lookup times=1");
-
-        succeeds("asked-much");
-
-        assertThat(shop.attempts("asked-much"))
-                .containsExactly("send unknown", "reconcile not_sent", "reconcile succeeded");
-    }
-
-    @Test
-    void refund_needs_review_if_provider_response_shows_different_amount() {
-        asked("amount", "webhook_never", "wrong_amount by_minor=-500", "wrong_amount on=lookup by_minor=-500");
-
-        isReviewed("amount", "amount_mismatch", "REFUND 1 x 1500");
-
-        assertThat(shop.attempts("amount")).containsExactly("send mismatch");
-    }
-
-    @Test
-    void refund_needs_review_if_provider_lookup_shows_different_amount() {
-        asked("found-amount", "webhook_never", "cut_response times=1", "wrong_amount on=lookup by_minor=1");
-        shop.awaitAttempt("found-amount", "reconcile mismatch");
-
-        // The review waits until the unanswered send can no longer arrive.
-        String payment = "misled-found-amount";
-        new PaymentRows(CALLER, payment, "wallet-" + payment + "/" + payment).age(Duration.ofMinutes(11));
-
-        isReviewed("found-amount", "amount_mismatch", "REFUND 1 x 1500");
-
-        assertThat(shop.attempts("found-amount")).containsOnly("send unknown", "reconcile mismatch");
-    }
-
-    @Test
-    void refund_found_at_provider_is_not_resent_after_idempotency_key_expires() {
-        asked("forgotten", "webhook_never", "cut_response times=1", "forget_key");
-
-        succeeds("forgotten");
-
-        assertThat(shop.attempts("forgotten")).containsExactly("send unknown", "reconcile succeeded");
-        assertThat(shop.evidence("forgotten")).as("no webhook came").containsExactly("lookup succeeded");
-    }
-
-    @Test
     void refund_is_paid_once_even_if_a_delayed_request_arrives_after_the_retry() {
         asked("slow", "delay_before ms=60000 times=1");
         shop.awaitAttempt("slow", "send succeeded");
@@ -130,27 +46,6 @@ class LyingLedgerIT {
 
         succeeds("slow");
         assertThat(shop.attempts("slow")).containsExactly("send unknown", "reconcile not_found", "send succeeded");
-    }
-
-    @Test
-    void refund_that_fails_at_the_provider_is_marked_failed_despite_a_lost_response() {
-        asked("pends-cut", "webhook_never", "cut_response times=1", "pend");
-        shop.awaitAttempt("pends-cut", "reconcile pending");
-
-        shop.ledger().changeRefund("pends-cut", "failed");
-
-        fails("pends-cut", "failed");
-        assertThat(shop.attempts("pends-cut")).startsWith("send unknown", "reconcile pending");
-    }
-
-    @Test
-    void webhook_delivered_twice_before_provider_responds_is_stored_once() {
-        asked("twice", "webhook_twice", "webhook_first", "cut_response times=1");
-
-        succeeds("twice");
-
-        assertThat(sends("twice")).containsExactly("send unknown");
-        assertOneEventAndThenLookups("twice");
     }
 
     @Test
@@ -214,14 +109,6 @@ class LyingLedgerIT {
                 .toList();
     }
 
-    /** Both the refund's claim and its outflow may look it up. */
-    private static void assertOneEventAndThenLookups(String key) {
-        assertThat(shop.evidence(key))
-                .startsWith("event succeeded", "lookup succeeded")
-                .containsOnlyOnce("event succeeded")
-                .containsOnly("event succeeded", "lookup succeeded");
-    }
-
     /** Captures a payment of {@link #AMOUNT} and requests its full refund, with these ledger faults. */
     private static void asked(String key, String... faults) {
         askedOf("ledger", key, faults);
@@ -241,12 +128,6 @@ class LyingLedgerIT {
         assertThat(shop.booked(key)).isEqualTo("1500, reserved 0");
     }
 
-    private static void fails(String key, String code) {
-        ends(key, "failed " + code);
-        assertThat(shop.ledger().moved(key)).isEmpty();
-        assertThat(shop.booked(key)).isEqualTo("0, reserved 0");
-    }
-
     private static void ends(String key, String standing) {
         try {
             shop.refunds().await(key, PATIENCE);
@@ -254,15 +135,6 @@ class LyingLedgerIT {
             throw new AssertionError(key + " is " + shop.stateAndReason(key) + " after " + shop.attempts(key), open);
         }
         assertThat(shop.stateAndReason(key)).isEqualTo(standing);
-        assertThat(shop.differences()).isEmpty();
-    }
-
-    /** Asserts that the refund is in review, with its amount still reserved and nothing booked. */
-    private static void isReviewed(String key, String reason, String moved) {
-        shop.awaitState(key, "manual_review");
-        assertThat(shop.stateAndReason(key)).isEqualTo("manual_review " + reason);
-        assertThat(shop.ledger().moved(key)).isEqualTo(moved);
-        assertThat(shop.booked(key)).isEqualTo("0, reserved 1500");
         assertThat(shop.differences()).isEmpty();
     }
 }

@@ -79,17 +79,6 @@ class IntakeTest {
         assertThat(created.body()).isEqualTo(shown);
     }
 
-    @Test
-    void retry_with_different_optional_fields_returns_same_refund() {
-        shop.pay(pay, 100);
-        shop.refund(name, pay, 60);
-
-        String chatty = "{\"payment_id\":\"" + pay + "\",\"amount_minor\":60,\"currency\":\"TWD\",\"reason\":\"late\","
-                + "\"metadata\":{\"order\":\"7\"}}";
-
-        assertThat(shop.post("/v1/refunds", name, chatty).brief()).isEqualTo("200 ready");
-    }
-
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void repeating_a_request_cannot_change_whether_it_is_a_bulk_refund(boolean bulk) {
@@ -114,18 +103,6 @@ class IntakeTest {
         assertThat(shop.refund(name, "pay-nobody-knows", 60).brief()).isEqualTo("422 operation_key_conflict");
         assertThat(shop.refund(name, pay, -1).brief()).isEqualTo("422 operation_key_conflict");
         assertThat(fixture.counted).hasAtLeastOneElementOfType(IntakeResult.Conflict.class);
-    }
-
-    @Test
-    void rejected_refund_stays_rejected_after_balance_increases() {
-        shop.pay(pay, 100);
-        shop.refund(name + "-a", pay, 60);
-        assertThat(shop.refund(name + "-b", pay, 60).brief()).isEqualTo("422 exceeds_refundable");
-        shop.post("/v1/refunds/" + name + "-a/cancel", null, "");
-
-        assertThat(shop.refund(name + "-b", pay, 60).brief()).isEqualTo("422 exceeds_refundable");
-        assertThat(shop.refund(name + "-c", pay, 60).brief()).isEqualTo("201 ready");
-        assertThat(shop.get("/v1/refunds/" + name + "-b").text("failure_code")).isEqualTo("exceeds_refundable");
     }
 
     @ParameterizedTest

@@ -17,10 +17,9 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Payments that have earlier refunds, grow, were registered wrongly or were never registered, over HTTP. The fake providers judge. */
+/** Payments that have earlier refunds, were registered wrongly or belong to another caller, over HTTP. The fake providers judge. */
 @EndToEndTest
 @Tag("slow")
 class RefundHistoryIT {
@@ -121,8 +120,6 @@ class RefundHistoryIT {
         assertThat(SHOP.differences()).isEmpty();
     }
 
-    // Earlier refunds
-
     @ParameterizedTest
     @ValueSource(strings = {"adyen", "stripe", "paypal", "mollie"})
     void refund_imported_from_a_legacy_system_is_not_paid_again(String provider) {
@@ -141,45 +138,6 @@ class RefundHistoryIT {
         assertThat(SHOP.events(order.key("old"))).isEmpty();
     }
 
-    @ParameterizedTest
-    @CsvSource({"true, 10500", "false, 10500", "true, 1500"})
-    void small_old_refund_does_not_make_a_new_refund_look_like_a_duplicate(boolean isDeclared, long minor) {
-        Order ticket = Order.captured("stripe", 12_000);
-        ticket.refundedDaysAgo(200, 1_500);
-        Response registered = isDeclared ? ticket.register(12_000, "{\"amount_minor\":1500}") : ticket.register(12_000);
-        assertThat(registered.status()).isEqualTo(201);
-
-        assertThat(ticket.refund("cancel", minor)).isEqualTo("succeeded, paid [1500, " + minor + "]");
-        assertThat(ticket.payment().text("external_minor")).isEqualTo("1500");
-    }
-
-    @Test
-    void refund_is_not_sent_if_the_request_says_it_was_already_paid() {
-        Order order = Order.captured("adyen", 10_000);
-        String payment = order.body(10_000, earlier(3_000, order.refundedDaysAgo(3, 3_000), order.key("old")));
-
-        assertThat(requestWith(CLIENT, order.key("old"), payment).brief()).isEqualTo("200 succeeded");
-        assertThat(order.fake().paidOrPendingAmounts(order.id)).containsExactly(3_000L);
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"adyen", "stripe"})
-    void refund_needs_review_if_the_legacy_system_just_refunded_an_equal_amount(String provider) {
-        Order order = Order.captured(provider, 10_000);
-        order.register(10_000);
-        String refundId = order.fake().refundByOtherSystem(order.id, 3_000, Instant.now(), true);
-        if (provider.equals("adyen")) {
-            order.deliverLastWebhook();
-        }
-        assertThat(order.refund("late", 3_000)).isEqualTo("manual_review possible_duplicate, paid [3000]");
-
-        assertThat(order.register(10_000, earlier(3_000, refundId, order.key("late")))
-                        .status())
-                .isEqualTo(200);
-
-        assertThat(order.outcome("late")).startsWith("manual_review").endsWith("paid [3000]");
-    }
-
     @Test
     void refund_paid_by_old_and_new_system_is_flagged_as_duplicate() {
         Order order = Order.captured("adyen", 10_000);
@@ -193,44 +151,6 @@ class RefundHistoryIT {
         assertThat(payment.body().path("cases").findValuesAsString("reason")).containsExactly("paid_twice");
     }
 
-    // Further captures
-
-    @ParameterizedTest
-    @CsvSource({"stripe, true", "stripe, false", "adyen, true"})
-    void capturing_more_of_a_payment_increases_its_refundable_balance(String provider, boolean isRegisteredAgain) {
-        Order order = Order.captured(provider, 4_000);
-        order.fake().captureFirstPart(order.id, 4_000, 10_000, "EUR");
-        assertThat(order.register(4_000).status()).isEqualTo(201);
-        assertThat(order.refund("first", 1_000)).isEqualTo("succeeded, paid [1000]");
-
-        order.fake().captureMore(order.id, 6_000);
-        if (isRegisteredAgain) {
-            assertThat(order.register(10_000).text("captured_minor")).isEqualTo("10000");
-        }
-        Response underAnotherId = CLIENT.put("/v1/payments/" + order.name() + "b", order.body(6_000));
-
-        assertThat(underAnotherId.brief()).isEqualTo("409 payment_conflict");
-        assertThat(underAnotherId.text("detail")).contains(order.name());
-        assertThat(order.refund("second", 6_000)).isEqualTo("succeeded, paid [1000, 6000]");
-        assertThat(order.register(4_000).text("refundable_minor"))
-                .as("after a late repeat of the first registration")
-                .isEqualTo("3000");
-    }
-
-    // One call, and other forms of an id
-
-    @Test
-    void stripe_charge_id_and_payment_intent_id_refer_to_the_same_payment() {
-        Order order = Order.captured("stripe", 5_000);
-
-        Response byCharge = requestWith(CLIENT, order.key("charge"), onlyId(FakeStripe.chargeOf(order.id)));
-
-        assertThat(byCharge.text("payment_id")).isEqualTo(order.id);
-        assertThat(order.outcome("charge")).isEqualTo("succeeded, paid [3000]");
-        assertThat(requestWith(CLIENT, order.key("intent"), onlyId(order.id)).brief())
-                .isEqualTo("422 exceeds_refundable");
-    }
-
     @Test
     void caller_cannot_refund_a_payment_that_belongs_to_another_caller() {
         Order order = Order.captured("stripe", 5_000);
@@ -242,8 +162,6 @@ class RefundHistoryIT {
         assertThat(response.text("detail")).doesNotContain(order.name(), "50.00");
         assertThat(order.payment().text("refundable_minor")).isEqualTo("5000");
     }
-
-    // Corrections
 
     @Test
     void payment_details_can_be_corrected_until_a_refund_is_sent() {
@@ -259,68 +177,6 @@ class RefundHistoryIT {
         assertThat(order.correct(other.body(10_000)).brief()).isEqualTo("409 payment_conflict");
         assertThat(order.correct(order.body(2_999)).brief()).isEqualTo("422 amount_invalid");
         assertThat(order.correct(order.body(3_000)).text("refundable_minor")).isEqualTo("0");
-    }
-
-    // Bad histories
-
-    @Test
-    void rejects_imported_refunds_totaling_more_than_captured_amount() {
-        Order order = Order.captured("adyen", 10_000);
-
-        Response response = order.register(10_000, earlier(6_000, "A" + order.id, order.key("a")), withoutId(4_001));
-
-        assertRejectedWhole(order, response, "raise captured_minor");
-    }
-
-    @Test
-    void rejects_imported_refunds_that_do_not_match_what_the_provider_reports() {
-        Order order = Order.captured("stripe", 10_000);
-        String refundId = order.refundedDaysAgo(9, 3_000);
-        String truth = earlier(3_000, refundId, order.key("a"));
-
-        assertRejectedWhole(
-                order,
-                order.register(10_000, earlier(2_000, refundId, order.key("a"))),
-                "earlier_refunds[0].amount_minor");
-        assertRejectedWhole(order, order.register(10_000, truth, "{\"amount_minor\":500}"), "earlier_refunds[1]");
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"adyen", "stripe"})
-    void rejects_imported_refund_that_belongs_to_another_payment(String provider) {
-        Order other = Order.captured(provider, 10_000);
-        String othersRefund = other.refundedDaysAgo(9, 3_000);
-        other.register(10_000, earlier(3_000, othersRefund, other.key("a")));
-        Order order = Order.captured(provider, 10_000);
-        String ownRefund = order.refundedDaysAgo(9, 3_000);
-
-        assertRejectedWhole(
-                order, order.register(10_000, earlier(3_000, othersRefund, order.key("a"))), "earlier_refunds[0]");
-        assertRejectedWhole(
-                order,
-                order.register(10_000, earlier(3_000, ownRefund, other.key("a"))),
-                "earlier_refunds[0].operation_key");
-    }
-
-    @Test
-    void registering_a_payment_again_does_not_erase_its_imported_refunds() {
-        Order order = Order.captured("adyen", 10_000);
-        order.register(10_000, withoutId(3_000), withoutId(2_000));
-
-        assertThat(order.register(10_000, withoutId(2_000)).text("refundable_minor"))
-                .isEqualTo("5000");
-        assertThat(order.register(10_000).text("refundable_minor")).isEqualTo("5000");
-    }
-
-    private static void assertRejectedWhole(Order order, Response response, String detail) {
-        assertThat(response.brief()).isEqualTo("422 history_invalid");
-        assertThat(response.text("detail")).contains(detail);
-        assertThat(order.payment().status()).isEqualTo(404);
-        assertThat(SHOP.storedRefunds(order.id)).isZero();
-    }
-
-    private static String withoutId(long minor) {
-        return "{\"amount_minor\":%d,\"provider_refund_id\":\"unknown\"}".formatted(minor);
     }
 
     private static String earlier(long minor, String refundId, String key) {

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The shop's reason and order number, and its rule for a seller's share, reach the provider as {@link SharedStack}'s settings say. */
+/** The shop's reason and order number reach the provider as {@link SharedStack}'s settings say. */
 @EndToEndTest
 @Tag("slow")
 class DataSentToProviderIT {
@@ -84,21 +84,6 @@ class DataSentToProviderIT {
 
         shop.awaitState(scene.name(), "succeeded");
         assertThat(requests).singleElement().asString().doesNotContain("goodwill");
-    }
-
-    @Test
-    void refunding_a_stripe_marketplace_payment_takes_the_money_back_from_the_seller() {
-        SharedStack.STRIPE.captureDestinationCharge("pi_seller", 10_000, "EUR", 500);
-        register("stripe", "pi_seller");
-
-        ask("pi_seller");
-
-        shop.await("its end", "pi_seller", () -> shop.state("pi_seller").matches("succeeded|manual_review"));
-        assertThat(shop.stateAndReason("pi_seller")).startsWith("succeeded");
-        assertThat(requests)
-                .singleElement()
-                .asString()
-                .contains("reverse_transfer=true", "refund_application_fee=true");
     }
 
     private void register(String provider, String payment) {

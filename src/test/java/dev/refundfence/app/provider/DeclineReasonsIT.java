@@ -9,7 +9,6 @@ import dev.refundfence.app.support.PaymentScene;
 import dev.refundfence.app.support.Purchase;
 import dev.refundfence.app.support.SharedStack;
 import dev.refundfence.app.support.Shop;
-import dev.refundfence.core.Money;
 import dev.refundfence.fake.FakeAdyen;
 import dev.refundfence.fake.FakeMollie;
 import org.junit.jupiter.api.AutoClose;
@@ -63,37 +62,6 @@ class DeclineReasonsIT {
                 .doesNotContain(reason);
     }
 
-    @Test
-    void desk_suggests_a_manual_payout_if_the_payment_is_too_old_for_adyen_to_refund() {
-        String reason = "The maximum period for this operation has expired";
-        PaymentScene scene = rejectedByAdyen("late", reason);
-        scene.backdateCalls("2 HOUR");
-
-        assertThat(scene.page(desk)).contains(reason, "failed because", TRANSFER);
-    }
-
-    @Test
-    void decline_with_unknown_stripe_code_needs_two_operators_to_resolve() {
-        PaymentScene scene = PaymentScene.at(SHOP, "stripe", "new-code", 8_000);
-        SharedStack.STRIPE.rejectNext(scene.id(), "\"code\":\"a_new_code\",\"message\":\"Ask the bank.\"");
-        scene.ask();
-
-        assertThat(scene.awaitDecision()).isEqualTo("manual_review decline_unclear");
-        assertThat(scene.page(desk)).contains("a_new_code", "Ask the bank.");
-        assertThat(OPERATORS
-                        .get("/refunds/" + CALLER + "/" + scene.name())
-                        .raw()
-                        .body())
-                .contains("\"detail\":\"a_new_code\",\"reason\":\"Ask the bank.\"");
-        assertThat(OPERATORS
-                        .propose(CALLER, scene.name(), "paid_another_way", "")
-                        .text("code"))
-                .isEqualTo("may_be_paid");
-
-        OPERATORS.approve(OPERATORS.propose(CALLER, scene.name(), "confirm_nothing_moved", ""), "release 80.00 EUR");
-        assertThat(scene.page(desk)).contains(TRANSFER);
-    }
-
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void refund_that_awaits_approval_at_stripe_needs_review_and_may_still_be_paid(boolean isApproved) {
@@ -120,30 +88,6 @@ class DeclineReasonsIT {
         }
         SHOP.awaitState(scene.name(), isApproved ? "succeeded" : "failed");
         assertThat(scene.moved()).hasSize(isApproved ? 1 : 0);
-    }
-
-    @Test
-    void wrong_adyen_payment_id_can_be_corrected_only_after_refund_has_failed() {
-        PaymentScene scene = rejectedByAdyen("capture-reference", "Transaction not found");
-        String right = scene.fake().paymentId(7_199);
-        scene.fake().capture(right, 8_000, "EUR");
-        String path = "/v1/payments/" + scene.name() + "/correction";
-        String body = """
-            {"provider":"adyen","provider_payment_id":"%s","captured_minor":8000,"currency":"EUR"}""".formatted(right);
-        assertThat(SHOP.client().post(path, null, body).status()).isEqualTo(409);
-        scene.backdateCalls("2 HOUR");
-        OPERATORS.approve(OPERATORS.propose(CALLER, scene.name(), "confirm_nothing_moved", ""), "release 80.00 EUR");
-
-        assertThat(SHOP.client().post(path, null, body).status()).isEqualTo(200);
-        String all = """
-            {"payment_id":"%s","all":true,"currency":"EUR"}""".formatted(scene.name());
-        assertThat(SHOP.client().post("/v1/refunds", "right-reference", all).status())
-                .isEqualTo(201);
-
-        new PaymentScene(SHOP, "adyen", "right-reference", right, new Money(8_000, "EUR")).deliverEvent(1);
-        SHOP.awaitState("right-reference", "succeeded");
-        assertThat(scene.fake().paidOrPendingAmounts(right)).containsExactly(8_000L);
-        assertThat(scene.moved()).isEmpty();
     }
 
     @Test

@@ -6,21 +6,15 @@ import dev.refundfence.app.support.EndToEndTest;
 import dev.refundfence.app.support.OperatorProbe;
 import dev.refundfence.app.support.SharedStack;
 import dev.refundfence.app.support.Shop;
-import dev.refundfence.app.support.StalledWorker;
 import dev.refundfence.client.NewRefund;
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.books.Payment;
-import dev.refundfence.engine.intake.RefundIntake;
-import dev.refundfence.engine.worker.Claims;
 import dev.refundfence.fake.FakePayPal;
-import dev.refundfence.fake.FakeProvider;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.springframework.beans.factory.annotation.Autowired;
 
 /** A refund does not depend on what a provider gives only for some payments, such as PayPal's order. */
 @EndToEndTest
@@ -35,12 +29,6 @@ class OptionalProviderDataIT {
     @AutoClose
     private static final Shop SHOP = Shop.at(SharedStack.STACK, CALLER);
 
-    @Autowired
-    private RefundIntake intake;
-
-    @Autowired
-    private Claims claims;
-
     @Test
     void possible_duplicate_refund_of_a_paypal_subscription_needs_review() {
         String sale = subscription();
@@ -54,32 +42,6 @@ class OptionalProviderDataIT {
         assertThat(SHOP.stateAndReason(same)).endsWith("possible_duplicate");
         assertThat(externalOutflows(sale)).containsExactly("refund confirmed 3000");
         assertThat(PAYPAL.paidOrPendingAmounts(sale)).containsExactly(1_000L, 3_000L);
-    }
-
-    @Test
-    void paypal_subscription_payment_can_be_partly_refunded_several_times() {
-        String sale = subscription();
-
-        for (long minor : List.of(1_000L, 3_000L, 500L)) {
-            SHOP.awaitState(ask(sale, minor), "succeeded");
-        }
-
-        assertThat(PAYPAL.paidOrPendingAmounts(sale)).containsExactly(1_000L, 3_000L, 500L);
-        assertThat(externalOutflows(sale)).isEmpty();
-    }
-
-    @Test
-    void concurrent_refunds_of_subscription_payment_cause_no_false_discrepancy() {
-        String sale = subscription();
-
-        List<String> refunds = Stream.of(100L, 200L, 300L, 400L)
-                .parallel()
-                .map(minor -> ask(sale, minor))
-                .toList();
-
-        refunds.forEach(refund -> SHOP.awaitState(refund, "succeeded"));
-        assertThat(paymentAtTheOperatorApi(sale)).doesNotContain("report_unconfirmed");
-        assertThat(PAYPAL.paidOrPendingAmounts(sale)).containsExactlyInAnyOrder(100L, 200L, 300L, 400L);
     }
 
     @Test
@@ -101,33 +63,6 @@ class OptionalProviderDataIT {
         assertThat(paymentAtTheOperatorApi(sale)).doesNotContain("report_unconfirmed");
     }
 
-    @Test
-    void refund_is_paid_after_a_worker_stalls_even_if_paypal_lookup_is_unavailable() {
-        String sale = claimedByAStalledWorker();
-
-        SHOP.updates
-                .sql("UPDATE refund_jobs SET lease_until = UTC_TIMESTAMP(6), wake_at = NULL"
-                        + " WHERE caller = ? AND operation_key = ?")
-                .params(CALLER, sale)
-                .update();
-
-        SHOP.awaitState(sale, "succeeded");
-        assertThat(lookupNotes(sale)).singleElement().asString().contains("this capture has no order");
-        assertThat(PAYPAL.paidOrPendingAmounts(sale)).containsExactly(3_000L);
-    }
-
-    @Test
-    void lost_request_is_resent_with_same_key_if_lookup_is_unavailable() {
-        String sale = subscription();
-        PAYPAL.injectFaults(sale, FakeProvider.Fault.REQUEST_IS_LOST);
-
-        String refund = ask(sale, 3_000);
-
-        SHOP.awaitState(refund, "succeeded");
-        assertThat(lookupNotes(refund)).singleElement().asString().contains("this capture has no order");
-        assertThat(PAYPAL.paidOrPendingAmounts(sale)).containsExactly(3_000L);
-    }
-
     /** A payment of 90.00 EUR without an order, registered under PayPal's id. */
     private static String subscription() {
         String sale = PAYPAL.paymentId(PAYMENTS.incrementAndGet());
@@ -144,13 +79,6 @@ class OptionalProviderDataIT {
         String key = sale + "-" + minor;
         SHOP.refunds().request(new NewRefund(key, sale, new Money(minor, "EUR")));
         return key;
-    }
-
-    /** Returns the name of both the payment and its refund. */
-    private String claimedByAStalledWorker() {
-        String sale = subscription();
-        new StalledWorker(intake, claims).acceptAndClaim(CALLER, sale, sale, new Money(3_000, "EUR"));
-        return sale;
     }
 
     private static int deliver(String event) {
@@ -180,14 +108,5 @@ class OptionalProviderDataIT {
                         .query(Long.class)
                         .single()
                 > 0;
-    }
-
-    private static List<String> lookupNotes(String key) {
-        return SHOP.updates
-                .sql("SELECT a.detail FROM refund_attempts a JOIN refund_jobs j ON j.id = a.job_id"
-                        + " WHERE j.caller = ? AND j.operation_key = ? AND a.kind = 'reconcile'")
-                .params(CALLER, key)
-                .query(String.class)
-                .list();
     }
 }

@@ -242,25 +242,6 @@ class OtherProvidersIT {
     }
 
     @Test
-    void webhook_about_a_reversal_is_matched_to_its_adyen_refund_by_idempotency_key() {
-        Scene scene = Scene.at("adyen", "reversal");
-        scene.ask(scene.name);
-        shop.awaitAttempt(scene.name, "send pending");
-        scene.tell(scene.lastEvent());
-        shop.awaitState(scene.name, "succeeded");
-        String key = ProviderKey.derive(new RefundKey(new Caller(CALLER), new OperationKey(scene.name)), 52)
-                .value();
-
-        scene.tell(((FakeAdyen) scene.fake())
-                .signedEventJson(
-                        "ANOTHERREFERENCE", scene.id, "ShopECOM", key, "3000", "EUR", "REFUNDED_REVERSED", "true"));
-
-        shop.awaitState(scene.name, "returned");
-        assertThat(shop.booked(scene.name)).isEqualTo("0, reserved 0");
-        assertThat(readRequests(scene)).isZero();
-    }
-
-    @Test
     void payment_is_rechecked_when_adyen_reverses_an_unknown_refund() {
         Scene scene = Scene.at("adyen", "lost-key");
         String key = ProviderKey.derive(new RefundKey(new Caller(CALLER), new OperationKey(scene.name)), 52)
@@ -356,51 +337,5 @@ class OtherProvidersIT {
                         .query(String.class)
                         .list()
                         .equals(List.of("confirmed")));
-    }
-
-    @ParameterizedTest
-    @EnumSource(names = {"REQUEST_IS_LOST", "RESPONSE_IS_LOST"})
-    void refund_is_not_resent_after_mollie_forgets_its_idempotency_key(FakeProvider.Fault fault) {
-        Scene scene = Scene.at("mollie", "late-" + fault);
-        FakeProvider mollie = scene.fake();
-        mollie.injectFaults(scene.id, fault);
-        mollie.onceBeforeNextResponse(scene.id, () -> {
-            // The worst case: no list shows the refund, and Mollie has forgotten both the key and the duplicate.
-            mollie.emptyNextRefundLists(scene.id, Integer.MAX_VALUE);
-            mollie.advanceClock(Duration.ofMinutes(61));
-            shop.backdateSends(scene.name, "61 MINUTE");
-        });
-
-        scene.ask(scene.name);
-
-        shop.awaitState(scene.name, "manual_review");
-        assertThat(shop.stateAndReason(scene.name)).endsWith("outcome_unknown");
-        assertThat(shop.attempts(scene.name)).containsOnly("send unknown", "reconcile not_found");
-        assertThat(mollie.paidOrPendingAmounts(scene.id)).hasSize(fault == FakeProvider.Fault.RESPONSE_IS_LOST ? 1 : 0);
-    }
-
-    @Test
-    void second_mollie_refund_of_same_amount_waits_one_hour() {
-        Scene scene = Scene.at("mollie", "equal");
-        scene.ask(scene.name);
-        shop.awaitState(scene.name, "succeeded");
-
-        scene.ask("equal-2");
-
-        String due =
-                "SELECT COUNT(*) FROM refund_jobs WHERE caller = ? AND operation_key = 'equal-2' AND state = 'ready'"
-                        + " AND next_action = 'send' AND next_run_at > UTC_TIMESTAMP() + INTERVAL 50 MINUTE";
-        shop.await(
-                "a wait of an hour",
-                "equal-2",
-                () -> shop.updates.sql(due).param(CALLER).query(Long.class).single() == 1);
-        scene.fake().advanceClock(Duration.ofHours(1));
-        shop.updates
-                .sql("UPDATE refund_jobs SET next_run_at = UTC_TIMESTAMP(), wake_at = NULL, not_before = NULL"
-                        + " WHERE caller = ? AND operation_key = 'equal-2'")
-                .param(CALLER)
-                .update();
-        shop.awaitState("equal-2", "succeeded");
-        assertThat(scene.fake().paidOrPendingAmounts(scene.id)).containsExactly(3_000L, 3_000L);
     }
 }

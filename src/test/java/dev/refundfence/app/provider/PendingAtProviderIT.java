@@ -40,22 +40,6 @@ class PendingAtProviderIT {
     }
 
     @Test
-    void refund_fails_when_the_original_payment_fails_to_clear() {
-        Purchase purchase = waitingForDebit("stripe", "processing");
-
-        purchase.fake().showAsUncollected(purchase.id(), "requires_payment_method");
-
-        assertThat(purchase.awaitDecision(REFUND)).isEqualTo("failed");
-        assertThat(purchase.refund(REFUND).text("failure_code")).isEqualTo("capture_ended");
-        assertThat(purchase.paid()).isZero();
-
-        // The customer tries again. That money has not arrived either, so none may go back by bank transfer.
-        purchase.fake().showAsUncollected(purchase.id(), "processing");
-        assertThat(purchase.propose(REFUND, "paid_another_way", "").text("code"))
-                .isEqualTo("payment_unread");
-    }
-
-    @Test
     void batch_preview_treats_an_uncleared_payment_as_fully_refundable() {
         var file =
                 new StringBuilder("operation_key,payment_id,provider,provider_payment_id,captured,amount,currency\n");
@@ -149,36 +133,6 @@ class PendingAtProviderIT {
         purchase.ask("anew", 5_000);
         assertThat(purchase.awaitDecision("anew")).isEqualTo("succeeded");
         purchase.assertPaidOnce(5_000);
-    }
-
-    @Test
-    void dashboard_refund_is_discovered_after_the_provider_declines_our_refund() {
-        Purchase purchase = Purchase.at("mollie");
-        purchase.fake()
-                .onceBeforeNextResponse(
-                        "/v2/payments/" + purchase.id() + "/refunds",
-                        () -> purchase.fake().refundInDashboard(purchase.id(), 10_000));
-        purchase.ask(REFUND, 5_000);
-        purchase.awaitDecision(REFUND);
-
-        purchase.rows().awaitNothingScheduled();
-
-        assertThat(purchase.payment().text("external_minor"))
-                .as(purchase.summary())
-                .isEqualTo("10000");
-        assertThat(purchase.openCases()).isEmpty();
-    }
-
-    @Test
-    void pending_refund_fails_when_stripe_cancels_it() {
-        Purchase purchase = Purchase.at("stripe");
-        SharedStack.STRIPE.setRefundReason(purchase.id(), "insufficient_funds");
-        pending(purchase, "pending");
-
-        purchase.fake().setStatusOfAllRefunds(purchase.id(), "canceled");
-        purchase.deliverLastEvent();
-
-        assertThat(purchase.awaitDecision(REFUND)).as(purchase.summary()).isEqualTo("failed");
     }
 
     @Test

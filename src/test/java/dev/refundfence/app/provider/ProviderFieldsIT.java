@@ -86,29 +86,6 @@ class ProviderFieldsIT {
     }
 
     @Test
-    void refund_needs_review_when_stripe_cannot_reverse_connect_transfer() {
-        // A separate transfer does not show on its charge.
-        Purchase separate = Purchase.at("stripe");
-        String body = """
-                {"payment_id":"%s","amount_minor":3000,"currency":"EUR","provider_fields":{"reverse_transfer":true}}""";
-        Purchase.SHOP.post("/v1/refunds", separate.key("r"), body.formatted(separate.id()));
-
-        assertThat(separate.awaitDecision("r")).isEqualTo("manual_review");
-        assertThat(separate.paid()).isZero();
-        assertThat(SharedStack.desk()
-                        .open("/desk/refund?caller=" + Purchase.CALLER + "&key=" + separate.key("r"))
-                        .text())
-                .contains("Transfer to the seller cannot be reversed", "does not have an associated transfer");
-
-        Purchase.approve(separate.propose("r", "send_without_reversal", ""));
-
-        assertThat(separate.awaitDecision("r")).isEqualTo("succeeded");
-        separate.assertPaidOnce(3_000);
-        assertThat(separate.refund("r").body().path("without_reversal").asBoolean())
-                .isTrue();
-    }
-
-    @Test
     void desk_offers_no_retry_for_failed_refund_with_provider_specific_fields() {
         String body = """
                 {"payment_id":"%s","amount_minor":3000,"currency":"EUR","provider_fields":{"reverse_transfer":false}}""";

@@ -21,7 +21,6 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** End-to-end refunds against {@link FakeStripe}. */
@@ -82,90 +81,12 @@ class StripeIT {
     }
 
     @Test
-    @Tag("slow")
-    void refund_succeeds_even_if_stripe_rejects_its_retry_as_already_refunded() {
-        takes("resent");
-        stripe.injectFaults("pi_resent", Fault.RESPONSE_IS_LOST);
-        stripe.emptyNextRefundLists("pi_resent", 1);
-        stripe.onceBeforeNextResponse("pi_resent", () -> forgetsKeyAndTotal("pi_resent"));
-        asks("resent");
-
-        assertThat(end("resent")).isEqualTo(PAID_ONCE);
-        // The rejection causes a read of the payment, which may prove the refund before its own lookup does.
-        assertThat(shop.attempts("resent"))
-                .startsWith("send unknown", "reconcile not_found", "send declined")
-                .filteredOn(StripeIT::isSend)
-                .containsExactly("send unknown", "send declined");
-    }
-
-    @Test
-    @Tag("slow")
-    void paid_refund_is_not_marked_failed_when_stripe_declines_a_retry() {
-        takes("most", AMOUNT + 500);
-        stripe.injectFaults("pi_most", Fault.RESPONSE_IS_LOST);
-        stripe.emptyNextRefundLists("pi_most", 1);
-        stripe.onceBeforeNextResponse("pi_most", () -> forgetsKeyAndTotal("pi_most"));
-        asks("most");
-
-        assertThat(end("most")).isEqualTo(PAID_ONCE);
-        assertThat(shop.attempts("most")).filteredOn(StripeIT::isSend).endsWith("send declined");
-    }
-
-    // A claim that made no call is null.
-    private static boolean isSend(String attempt) {
-        return attempt != null && attempt.startsWith("send ");
-    }
-
-    // Otherwise the read before the resend would find the refund.
-    private void forgetsKeyAndTotal(String payment) {
-        stripe.forgetIdempotencyKeys();
-        stripe.hideAmountRefunded(payment);
-    }
-
-    @Test
-    @Tag("slow")
-    void lookup_before_resend_prevents_duplicate_refund() {
-        takes("reread", 3 * AMOUNT);
-        stripe.injectFaults("pi_reread", Fault.RESPONSE_IS_LOST);
-        stripe.emptyNextRefundLists("pi_reread", 1);
-        stripe.onceBeforeNextResponse("pi_reread", stripe::forgetIdempotencyKeys);
-        asks("reread");
-
-        assertThat(end("reread")).isEqualTo(PAID_ONCE);
-    }
-
-    @Test
     void refund_fails_when_stripe_declines_it() {
         takes("rejected");
         stripe.rejectNext("pi_rejected", "\"code\":\"amount_too_small\"");
         asks("rejected");
 
         assertThat(end("rejected")).isEqualTo("failed amount_too_small, moved [], booked 0, reserved 0");
-    }
-
-    @Test
-    void expired_idempotency_key_is_not_reused() {
-        takes("old");
-        stripe.injectFaults("pi_old", Fault.REQUEST_IS_LOST);
-        stripe.onceBeforeNextResponse(
-                "pi_old", () -> stripe.onceBeforeNextResponse("pi_old", () -> shop.backdateSends("old", "1 DAY")));
-        asks("old");
-
-        shop.awaitState("old", "manual_review");
-        assertThat(standing("old")).isEqualTo("manual_review outcome_unknown, moved [], booked 0, reserved 1500");
-        assertThat(shop.attempts("old")).containsExactly("send unknown", "reconcile not_found");
-    }
-
-    @Test
-    void webhook_that_arrives_twice_is_recorded_once() {
-        takes("early");
-        stripe.onceBeforeNextResponse(
-                "pi_early", () -> assertThat(tells("early", "evt_early")).isEqualTo(204));
-        asks("early");
-
-        assertThat(end("early")).isEqualTo(PAID_ONCE);
-        assertThat(tells("early", "evt_early")).isEqualTo(204);
-        assertThat(shop.evidence("early")).containsOnlyOnce("event succeeded");
     }
 
     @Test

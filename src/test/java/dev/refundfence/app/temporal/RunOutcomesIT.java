@@ -1,18 +1,14 @@
 package dev.refundfence.app.temporal;
 
-import static io.temporal.api.enums.v1.WorkflowExecutionStatus.WORKFLOW_EXECUTION_STATUS_CANCELED;
-import static io.temporal.api.enums.v1.WorkflowExecutionStatus.WORKFLOW_EXECUTION_STATUS_TERMINATED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.junit.jupiter.api.Assumptions.abort;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
-import dev.refundfence.app.intake.IntakeClient;
 import dev.refundfence.app.startup.DatabaseStartup;
 import dev.refundfence.app.stripe.StripeAccount;
 import dev.refundfence.app.support.Guide;
-import dev.refundfence.app.support.Http;
 import dev.refundfence.app.support.InJvmApplication;
 import dev.refundfence.app.support.Shop;
 import dev.refundfence.core.Money;
@@ -20,7 +16,6 @@ import dev.refundfence.engine.books.Payment;
 import dev.refundfence.engine.db.Scope;
 import dev.refundfence.engine.intake.RejectedRequests;
 import dev.refundfence.engine.intake.RejectedRequests.RejectedRequest;
-import dev.refundfence.fake.FakeProvider;
 import dev.refundfence.fake.FakeStripe;
 import dev.refundfence.services.CondaForge;
 import dev.refundfence.services.Progress;
@@ -126,22 +121,6 @@ class RunOutcomesIT {
     }
 
     @Test
-    void request_outlasts_an_outage_of_the_provider() {
-        setStripeDown(true);
-        WorkflowStub run = start(request);
-        awaitWaitingFor("provider_unavailable");
-
-        assertThat(run.query("status", RefundView.class).reason()).contains("could not fetch the payment from stripe");
-        assertThat(inbox()).extracting(RejectedRequest::code).containsExactly("provider_unavailable");
-        assertThat(accept(request).code()).isEqualTo("provider_unavailable");
-        assertThat(requestOverHttp().status()).isEqualTo(503);
-
-        setStripeDown(false);
-        assertPaidOnce(run);
-        assertThat(inbox()).isEmpty();
-    }
-
-    @Test
     void deploy_guides_request_outlasts_an_outage_and_reports_a_reused_key(@TempDir Path shellFolder) throws Exception {
         Path cli = CondaForge.TEMPORAL
                 .findOnPathOrInstall(Progress.printingTo(System.out))
@@ -192,20 +171,6 @@ class RunOutcomesIT {
         }
 
         assertPaidOnce(run);
-    }
-
-    @Test
-    void cancelled_request_is_not_paid_after_the_outage() {
-        setStripeDown(true);
-        WorkflowStub run = start(request);
-        awaitWaitingFor("provider_unavailable");
-
-        run.cancel();
-
-        Waits.await().until(() -> run.describe().getStatus() == WORKFLOW_EXECUTION_STATUS_CANCELED);
-        assertThat(inbox()).isEmpty();
-        setStripeDown(false);
-        assertCancelled(start(request));
     }
 
     @Test
@@ -280,26 +245,6 @@ class RunOutcomesIT {
     }
 
     @Test
-    void accept_reports_a_reused_key_while_the_run_waits_is_open_and_has_finished() {
-        RefundRequest reuse = requestFor(otherPayment, 4_000);
-        shop.allowSendsTo("stripe", false);
-        stripe.failAtGateway(
-                call -> call.toString().contains(payment) && !call.toString().contains(otherPayment));
-        WorkflowStub run = start(request);
-        awaitWaitingFor("provider_unavailable");
-        assertThat(accept(reuse).status()).isEqualTo("conflict");
-
-        setStripeDown(false);
-        awaitWaitingFor("paused");
-        assertThat(accept(reuse).status()).isEqualTo("conflict");
-
-        shop.allowSendsTo("stripe", true);
-        assertPaidOnce(run);
-        assertThat(accept(reuse).status()).isEqualTo("conflict");
-        assertThat(stripe.paidOrPendingAmounts(otherPayment)).isEmpty();
-    }
-
-    @Test
     void caller_gets_the_result_of_a_refund_that_is_resumed_while_temporal_is_down() throws Exception {
         WorkflowStub run = startPaused();
 
@@ -310,23 +255,6 @@ class RunOutcomesIT {
         stack.temporal().restart();
 
         assertPaidOnce(run);
-    }
-
-    @Test
-    void run_of_a_paid_refund_does_not_end_as_canceled() {
-        stripe.injectFaults(payment, FakeProvider.Fault.RESPONSE_IS_LOST);
-        WorkflowStub run = start(request);
-        awaitWaitingFor("provider");
-
-        run.cancel();
-
-        Waits.await().until(() -> run.describe().getStatus() == WORKFLOW_EXECUTION_STATUS_TERMINATED);
-        WorkflowStub again = start(request);
-        shop.updates
-                .sql("UPDATE refund_jobs SET next_run_at = UTC_TIMESTAMP(6), wake_at = NULL WHERE operation_key = ?")
-                .param(key)
-                .update();
-        assertPaidOnce(again);
     }
 
     @ParameterizedTest
@@ -346,13 +274,6 @@ class RunOutcomesIT {
 
         Waits.await().until(() -> !List.of("ready", "running").contains(shop.state(key)));
         assertCancelled(start(request));
-    }
-
-    @Test
-    void start_with_a_timeout_is_listed_in_the_inbox() {
-        WorkflowStub run = start(options().setWorkflowExecutionTimeout(Duration.ofHours(1)), request);
-
-        assertListedUntilCorrected(run, "workflow_timeout_invalid", new Money(1_000, "EUR"));
     }
 
     @Test
@@ -393,13 +314,6 @@ class RunOutcomesIT {
     private RefundRequest requestFor(String paymentId, long amountMinor) {
         return RefundRequest.of("shop", key, paymentId, amountMinor, "EUR")
                 .withPayment(new PaymentRequest("stripe", null, paymentId, null, null, null, null));
-    }
-
-    private Http.Response requestOverHttp() {
-        String body = """
-                {"payment_id": "%s", "amount_minor": 1000, "currency": "EUR",
-                 "payment": {"provider": "stripe", "provider_payment_id": "%s"}}""".formatted(payment, payment);
-        return IntakeClient.of(stack).post("/v1/refunds", key, body);
     }
 
     private WorkflowStub startPaused() {

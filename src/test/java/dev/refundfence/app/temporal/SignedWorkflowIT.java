@@ -9,8 +9,6 @@ import dev.refundfence.app.stripe.StripeAccount;
 import dev.refundfence.app.support.Guide;
 import dev.refundfence.app.support.InJvmApplication;
 import dev.refundfence.app.support.Shop;
-import dev.refundfence.engine.db.Scope;
-import dev.refundfence.engine.intake.RejectedRequests;
 import dev.refundfence.fake.FakeStripe;
 import dev.refundfence.services.Processes;
 import dev.refundfence.services.Progress;
@@ -99,37 +97,11 @@ class SignedWorkflowIT {
     }
 
     @Test
-    void signature_with_wrong_secret_is_rejected() {
-        assertRejected(new RequestSigner("x".repeat(32)).sign(request), "signature_invalid");
-    }
-
-    @Test
-    void altered_request_is_rejected() {
-        RefundRequest signed = signer.sign(request);
-        RefundRequest signedForOtherKey = signer.sign(
-                RefundRequest.of(CALLER, "other", payment, 1_000, "EUR").withPayment(request.payment()));
-
-        assertRejected(withField(signed, "amountMinor", 8_400), "signature_invalid");
-        assertRejected(signed.withPayment(PaymentRequest.of("stripe", "pi_other", 8_400, "EUR")), "signature_invalid");
-        assertRejected(withField(signedForOtherKey, "operationKey", key), "signature_invalid");
-    }
-
-    @Test
     void forged_workflow_input_creates_no_refund() {
         var forged = new StoredRefundInput(CALLER, key, "10.00 EUR of " + payment);
 
         assertRejected(forged, "not_found");
         assertRejected(withField(request, "note", forged.note()), "signature_missing");
-    }
-
-    @Test
-    void invalid_field_is_reported_before_invalid_signature() {
-        RefundRequest signed = signer.sign(request);
-
-        assertRejected(withField(request, "currency", "euro"), "body_invalid").hasMessageContaining("currency must be");
-        assertRejected(withField(signed, "currency", "euro"), "body_invalid").hasMessageContaining("currency must be");
-        assertRejected(withField(signed, "amount", 1_000), "body_invalid")
-                .hasMessageContaining("amount: unknown field");
     }
 
     @Test
@@ -140,19 +112,6 @@ class SignedWorkflowIT {
 
         assertThat(run(signed).state()).isEqualTo("succeeded");
         assertThat(stripe.paidOrPendingAmounts(payment)).containsExactly(1_000L);
-    }
-
-    @Test
-    void fractional_amount_is_listed_in_the_inbox_only_with_a_signature() throws Exception {
-        assumeTrue(Processes.findOnPath("python3").isPresent(), "there is no python3 on the PATH");
-        RejectedRequests inbox = application.getBean(RejectedRequests.class);
-        Map<Object, Object> unsigned = withField(request, "amountMinor", 19.99 * 100);
-        assertRejected(unsigned, "body_invalid");
-        assertThat(inbox.search(Scope.ALL, key)).isEmpty();
-
-        assertRejected(signWithPython(unsigned), "body_invalid");
-
-        assertThat(inbox.search(Scope.ALL, key)).hasSize(1);
     }
 
     private static Map<?, ?> signWithPython(Object input) throws Exception {

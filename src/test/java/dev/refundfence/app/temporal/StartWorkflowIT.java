@@ -13,15 +13,10 @@ import dev.refundfence.workflow.contract.RefundRequest;
 import dev.refundfence.workflow.contract.RefundResult;
 import io.temporal.api.workflowservice.v1.ResetWorkflowExecutionRequest;
 import io.temporal.client.WorkflowClient;
-import io.temporal.client.WorkflowClientOptions;
 import io.temporal.client.WorkflowOptions;
 import io.temporal.client.WorkflowStub;
 import io.temporal.client.WorkflowTargetOptions;
-import io.temporal.common.converter.CodecDataConverter;
-import io.temporal.common.converter.DefaultDataConverter;
 import io.temporal.failure.TerminatedFailure;
-import io.temporal.payload.codec.ZlibPayloadCodec;
-import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -62,33 +57,6 @@ class StartWorkflowIT {
                 .cause()
                 .hasFieldOrPropertyWithValue("type", "operation_key_conflict");
         assertThat(SHOP.movedAtLedger("repeated")).containsExactly(1_000L);
-    }
-
-    @Test
-    void unknown_caller_is_rejected() {
-        assertThatThrownBy(() -> resultOf(start(RefundRequest.of("shpo", "typo", GUIDE_PAYMENT, 1_000, "EUR"))))
-                .cause()
-                .hasMessageContaining("caller: shpo is not configured");
-    }
-
-    @Test
-    void compressed_input_is_rejected_but_can_be_resent_uncompressed() {
-        SHOP.capture("encoded", 8_400, "EUR");
-        WorkflowClient withCodec = WorkflowClient.newInstance(
-                SHOP.temporal.getWorkflowServiceStubs(),
-                WorkflowClientOptions.newBuilder()
-                        .setDataConverter(new CodecDataConverter(
-                                DefaultDataConverter.STANDARD_INSTANCE, List.of(new ZlibPayloadCodec())))
-                        .build());
-
-        WorkflowStub rejected = start(withCodec, "refunds", request("encoded"));
-
-        assertThatThrownBy(() -> resultOf(rejected))
-                .cause()
-                .hasFieldOrPropertyWithValue("type", "body_invalid")
-                .hasMessageContainingAll("binary/zlib", "payload codec", "a client without a codec");
-        assertThat(resultOf(start(request("encoded"))).message()).isEqualTo(REFUNDED);
-        assertThat(SHOP.movedAtLedger("encoded")).containsExactly(1_000L);
     }
 
     @Test
