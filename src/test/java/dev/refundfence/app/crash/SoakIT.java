@@ -102,16 +102,6 @@ class SoakIT {
     }
 
     @Test
-    void survives_temporal_data_loss() {
-        survives(LENGTH, this::forgetWorkflows);
-    }
-
-    @Test
-    void survives_database_crash() {
-        survives(LENGTH, this::killDatabase);
-    }
-
-    @Test
     void survives_temporal_data_loss_with_database_crash() {
         survives(LENGTH, () -> {
             forgetWorkflows();

@@ -37,7 +37,8 @@ import org.yaml.snakeyaml.Yaml;
  * the database logins are replaced. Needs curl and openssl, but no Docker.
  */
 @Tag("service")
-@Tag("slow")
+@Tag("long")
+@Tag("shop")
 class ComposeIT {
     private static final Pattern VARIABLE = Pattern.compile("\\$\\{(\\w+):[?-][^}]*}");
     private static final Path FOLDER = Folders.createTemporary("refunds-compose");

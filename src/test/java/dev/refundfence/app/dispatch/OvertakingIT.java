@@ -24,7 +24,8 @@ import org.junit.jupiter.api.Test;
 
 /** A backlog of bulk refunds waits in the database, and does not delay single refunds. The order is read at the ledger. */
 @EndToEndTest
-@Tag("slow")
+@Tag("long")
+@Tag("instances")
 class OvertakingIT {
     private static final Stack STACK = SharedStack.STACK;
     private static final String MASS = "mass-shop";

@@ -75,6 +75,8 @@ class WorkflowExamplesIT {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("long")
+    @Tag("shop")
     void example_reports_a_key_that_an_open_refund_uses(Example example) throws Exception {
         String id = example + "-reused";
         String command = prepare(example, id);
@@ -94,6 +96,8 @@ class WorkflowExamplesIT {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("long")
+    @Tag("shop")
     void example_gets_the_outcome_although_its_run_is_terminated(Example example) throws Exception {
         String id = example + "-replaced";
         String command = prepare(example, id);

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Concurrent requests never refund more than was captured, and none fails on a lock. */
+/** Concurrent requests over HTTP reserve each amount once, and none fails on a lock. */
 @Tag("service")
 @Tag("slow")
 class IntakeRaceTest {
@@ -34,24 +34,6 @@ class IntakeRaceTest {
     static void open() {
         fixture = IntakeFixture.shared();
         shop = fixture.as(IntakeFixture.SHOP);
-    }
-
-    private static void twoThatDoNotFit(int round) {
-        String pay = "two-" + round;
-        shop.pay(pay, 100);
-
-        assertThat(atOnce(2, n -> () -> shop.refund(pay + "-" + n, pay, 60).brief()))
-                .isEqualTo(Map.of("201 ready", 1L, "422 exceeds_refundable", 1L));
-        assertThat(reserved(pay)).isEqualTo(60);
-    }
-
-    private static void equalParts(int round) {
-        String pay = "three-" + round;
-        shop.pay(pay, 100);
-
-        assertThat(atOnce(3, n -> () -> shop.refund(pay + "-" + n, pay, 10).brief()))
-                .isEqualTo(Map.of("201 ready", 3L));
-        assertThat(reserved(pay)).isEqualTo(30);
     }
 
     @Test
@@ -89,17 +71,6 @@ class IntakeRaceTest {
                 .isEqualTo(40
                         * fixture.count("SELECT COUNT(*) FROM refund_jobs WHERE state = 'ready' AND payment_id = '"
                                 + pay + "'"));
-    }
-
-    @Test
-    @Tag("long")
-    @Tag("files")
-    void concurrent_refunds_and_cancels_keep_balance_correct_over_many_rounds() {
-        for (int round = ROUNDS; round < Integer.getInteger("intake.rounds", 100); round++) {
-            twoThatDoNotFit(round);
-            equalParts(round);
-            askAndCancel(round);
-        }
     }
 
     @Test

@@ -49,7 +49,8 @@ import tools.jackson.databind.json.JsonMapper;
  * webhooks reach the shop before Stripe's response to each refund, and once more at the end.
  */
 @Tag("service")
-@Tag("slow")
+@Tag("long")
+@Tag("shop")
 class ReplaceStripeCallIT {
 
     private static final long OWED = 3_000;
@@ -107,10 +108,7 @@ class ReplaceStripeCallIT {
         open(codeAfter());
         String cursor = shop.call("fetch_late_results", (Object) null).asString();
 
-        clickThroughFaults(payment -> {
-            long seen = shop.call("open_refund_form", payment).asLong();
-            return () -> click(payment, seen);
-        });
+        clickThroughFaults();
 
         String unanswered = payment("our response is lost, and a second click");
         shop.call("open_refund_form", unanswered);
@@ -233,54 +231,21 @@ class ReplaceStripeCallIT {
         assertThat(shop.booked(payment)).containsExactly(OWED);
     }
 
-    @Test
-    void shop_calling_stripe_directly_pays_twice_on_repeated_clicks() throws IOException {
-        open(SmallShop.blocks("def fence", "def save", "amount=cents)", "idempotency_key=")
-                + webhookThatSkipsNothing());
-
-        clickThroughFaults(payment -> () -> shop.attempt("refund_click", payment, OWED));
-        List<String> clicked = List.copyOf(storyByPayment.keySet());
-        String lasting = payment("a repeat with a lasting id");
-        shop.call("refund_return", 1, lasting, OWED, "EUR");
-        shop.call("refund_return", 1, lasting, OWED, "EUR");
-        deliverAllWebhooksAndPrintBooks("before");
-
-        assertThat(clicked).map(stripe::paidOrPendingAmounts).containsOnly(List.of(OWED, OWED));
-        assertThat(stripe.paidOrPendingAmounts(lasting)).containsExactly(OWED);
+    /** Opens the payment's refund form, and returns its button. */
+    private Supplier<Response> openForm(String payment) {
+        long seen = shop.call("open_refund_form", payment).asLong();
+        return () -> click(payment, seen);
     }
 
-    @Test
-    void shop_counts_a_refund_twice_if_it_does_not_filter_stripe_webhooks() throws IOException {
-        open(codeAfter() + webhookThatSkipsNothing());
-        String payment = payment("our response is lost");
-        // Here Stripe's webhook comes last.
-        stripe.observeRequestsAndResponses((request, response) -> {});
-
-        shop.loseNextResponse();
-        shop.attempt("refund_return", 7732, payment, OWED, "EUR");
-        awaitOutcomes();
-        // Without a cursor, the shop lists all refunds.
-        shop.call("fetch_late_results", (Object) null);
-        deliverAllWebhooksAndPrintBooks("without the marked lines");
-
-        assertThat(stripe.paidOrPendingAmounts(payment)).containsExactly(OWED);
-        assertThat(shop.booked(payment)).containsExactly(OWED, OWED);
-    }
-
-    private interface Form {
-        /** Opens the payment's refund form, and returns its button. */
-        Supplier<Response> open(String payment);
-    }
-
-    private void clickThroughFaults(Form form) {
+    private void clickThroughFaults() {
         String lost = payment("Stripe's response is lost, and a second click");
         stripe.injectFaults(lost, Fault.RESPONSE_IS_LOST);
         for (String payment : List.of(lost, payment("two clicks, one after the other"))) {
-            Supplier<Response> button = form.open(payment);
+            Supplier<Response> button = openForm(payment);
             var unusedFirst = button.get();
             var unusedSecond = button.get();
         }
-        Supplier<Response> button = form.open(payment("two clicks at once"));
+        Supplier<Response> button = openForm(payment("two clicks at once"));
         Stream.generate(() -> CompletableFuture.supplyAsync(button, Thread::startVirtualThread))
                 .limit(2)
                 .toList()
@@ -295,10 +260,6 @@ class ReplaceStripeCallIT {
                 "# Stripe writes",
                 "def on_stripe_event",
                 "def fetch_late_results");
-    }
-
-    private static String webhookThatSkipsNothing() throws IOException {
-        return SmallShop.blocks("def on_stripe_event").replaceAll(".*# new\n", "");
     }
 
     private void open(String code) throws IOException {

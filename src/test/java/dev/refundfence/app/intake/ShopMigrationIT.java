@@ -74,6 +74,8 @@ class ShopMigrationIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"stripe", "adyen"})
+    @Tag("long")
+    @Tag("shop")
     void switching_to_refund_fence_and_back_causes_no_duplicate_refunds(String provider) throws Exception {
         try (var shop = new MovingShop(provider, 60, RECORDS, folder)) {
             shop.connectWebhooksAndLoad();

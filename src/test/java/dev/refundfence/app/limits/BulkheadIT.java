@@ -40,7 +40,8 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /** One principal sends 40 requests that wait for a lock of the test's. The others are served meanwhile. */
 @EndToEndTest
-@Tag("slow")
+@Tag("long")
+@Tag("files")
 class BulkheadIT {
     private static final Stack STACK = SharedStack.STACK;
     private static final int FLOOD = 40;

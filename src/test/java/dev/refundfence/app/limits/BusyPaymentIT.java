@@ -20,7 +20,8 @@ import org.junit.jupiter.api.Test;
 
 /** A payment that another transaction has locked delays only the requests about that payment. */
 @EndToEndTest
-@Tag("slow")
+@Tag("long")
+@Tag("files")
 class BusyPaymentIT {
     private static final String CALLER = "it-shop";
 

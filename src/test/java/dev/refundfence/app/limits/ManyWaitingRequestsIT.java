@@ -42,7 +42,8 @@ import org.springframework.web.client.RestClient;
  * That caller's other requests are served meanwhile. The latencies are printed, and not asserted.
  */
 @Tag("service")
-@Tag("slow")
+@Tag("long")
+@Tag("instances")
 class ManyWaitingRequestsIT {
 
     // More than the 200 threads of a default Tomcat.

@@ -16,7 +16,8 @@ import org.junit.jupiter.api.Test;
 
 /** One list of a payment's refunds settles all that it shows, so a few large payments do not use up a provider's rate limit. */
 @EndToEndTest
-@Tag("slow")
+@Tag("long")
+@Tag("providers")
 class LargePaymentsIT {
     private static final FakeStripe STRIPE = SharedStack.STRIPE;
     /** Stripe lists the 900 refunds in ten pages. This leaves room for reading each payment several times. */

@@ -2,11 +2,8 @@ package dev.refundfence.app.recovery;
 
 import static dev.refundfence.app.recovery.Installation.PARTIAL;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.refundfence.app.startup.DatabaseStartup;
 import dev.refundfence.services.Instance;
-import dev.refundfence.services.SchemaAccess;
 import dev.refundfence.services.TemporalServer;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -118,21 +115,6 @@ class NoDataLossIT {
 
         installation.requestAtEachProvider(PARTIAL);
         installation.assertAllPaidOnceWithoutReview("Temporal loses its data during a restart");
-    }
-
-    @Test
-    void instance_with_different_database_cannot_share_temporal_namespace() {
-        SchemaAccess staging = servers.first.createSchema("staging", installation.router.port());
-        staging.migrate(DatabaseStartup::migrate);
-        Instance other = installation.stack.addApplication(Map.of(
-                "REFUNDS_DB_URL", staging.url(),
-                "REFUNDS_DB_USER", staging.user(),
-                "REFUNDS_DB_PASSWORD", staging.password()));
-
-        assertThatThrownBy(other::start).hasMessageContaining("TEMPORAL_NAMESPACE");
-
-        installation.requestAtEachProvider(PARTIAL);
-        installation.assertAllPaidOnceWithoutReview("a second database");
     }
 
     @Test

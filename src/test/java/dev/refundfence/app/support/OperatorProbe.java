@@ -96,18 +96,6 @@ public record OperatorProbe(Stack stack) {
         assertThat(approval.text("status")).as("%s", approval.body()).isEqualTo("applied");
     }
 
-    /** Both dismiss that outflow. The payment must be {@linkplain #awaitRest at rest}. */
-    public void dismiss(String payment, long outflow, String amount) {
-        String body = """
-                {"resolution":"dismiss_outflow","outflow":%d,"version":"%s","evidence":"the dashboard","reason":"a typo"}""";
-        Response last = post(
-                payment + "/resolutions", body.formatted(outflow, get(payment).text("version")));
-        if (last.text("status").equals("awaiting_approval")) {
-            last = answer(last, "dismiss " + amount);
-        }
-        assertThat(last.text("status")).as("%s", last.body()).isEqualTo("applied");
-    }
-
     /** The second operator approves the proposal. The response may be an error. */
     public Response answer(Response proposal, String effect) {
         return second().approve(proposal.id(), effect);

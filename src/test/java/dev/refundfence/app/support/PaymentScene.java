@@ -72,12 +72,6 @@ public record PaymentScene(Shop shop, String provider, String name, String id, M
         assertThat(ask(name, captured.minor()).status()).isEqualTo(201);
     }
 
-    /** Asks for the first refund, and waits until it is in that state. */
-    public void refund(long minor, String state) {
-        assertThat(ask(name, minor).status()).isEqualTo(201);
-        shop.awaitState(name, state);
-    }
-
     /** The first operator asks for the first refund. */
     public void operatorAsks(long minor) {
         Response asked = OPERATORS.post("/refunds", """
@@ -156,23 +150,6 @@ public record PaymentScene(Shop shop, String provider, String name, String id, M
     /** Sends Stripe's event about the payment's last refund. */
     public void tell(String type) {
         send(STRIPE.latestRefundEventJson("evt_" + UUID.randomUUID(), type, id));
-    }
-
-    /** The customer's bank returns the refunds, and Stripe says so. */
-    public void comesBack() {
-        STRIPE.setStatusOfAllRefunds(id, "failed");
-        tell("refund.failed");
-        shop.awaitState(name, "returned");
-        awaitRest();
-    }
-
-    /** Gives the whole payment a dispute in this status, and sends Stripe's event. */
-    public void dispute(String change, String status) {
-        STRIPE.dispute(id, status);
-        send("""
-                {"id":"evt_%1$s_%2$s","created":1796040000,"type":"charge.dispute.%1$s","data":{"object":{"id":"dp_%2$s",
-                "object":"dispute","amount":%3$d,"currency":"eur","payment_intent":"%2$s","status":"%4$s"}}}
-                """.formatted(change, id, captured.minor(), status));
     }
 
     /** Uploads a file whose only line says that the first refund was paid under an id that Stripe does not have. */

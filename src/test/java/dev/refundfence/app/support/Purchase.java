@@ -129,10 +129,6 @@ public record Purchase(String provider, String id) {
         return SHOP.post("/v1/refunds/" + key(refund) + "/cancel", null, "");
     }
 
-    public void markDisputed(boolean disputed) {
-        assertThat(SHOP.markDisputed(id, disputed).status()).isEqualTo(200);
-    }
-
     public Response payment() {
         return SHOP.get("/v1/payments/" + id);
     }

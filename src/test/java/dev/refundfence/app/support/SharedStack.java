@@ -111,7 +111,6 @@ public final class SharedStack {
                                         "limited",
                                         "clients",
                                         "desk-shop",
-                                        "taipei-shop",
                                         "others",
                                         "rejections",
                                         "sso-shop",

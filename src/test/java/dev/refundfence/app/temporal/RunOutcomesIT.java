@@ -63,7 +63,8 @@ import org.springframework.context.ConfigurableApplicationContext;
  * because it restarts the application, and needs a Temporal server that keeps its data.
  */
 @Tag("service")
-@Tag("slow")
+@Tag("long")
+@Tag("shop")
 @Timeout(240)
 class RunOutcomesIT {
 

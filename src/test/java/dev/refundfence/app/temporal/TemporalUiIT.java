@@ -49,7 +49,8 @@ import org.springframework.context.ConfigurableApplicationContext;
  * because the shared one ends a hanging send and the wait after a lost response before a browser could show them.
  */
 @Tag("service")
-@Tag("slow")
+@Tag("long")
+@Tag("desk")
 @Timeout(120)
 class TemporalUiIT {
 

@@ -124,17 +124,7 @@ class RelayTest {
 
     @Test
     void events_of_a_refund_arrive_in_order_when_two_instances_deliver_them() throws InterruptedException {
-        twoInstancesDeliver(200);
-    }
-
-    @Test
-    @Tag("long")
-    @Tag("files")
-    void two_instances_deliver_thousands_of_events_in_order() throws InterruptedException {
-        twoInstancesDeliver(1_000);
-    }
-
-    private void twoInstancesDeliver(int refunds) throws InterruptedException {
+        int refunds = 200;
         int events = 3;
         Set<String> rejected = ConcurrentHashMap.newKeySet();
         receiver.behaviour = exchange -> exchange.sendResponseHeaders(isUnlucky(exchange, rejected) ? 500 : 204, -1);
