@@ -180,7 +180,8 @@ class BatchFileParserTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
+    @Tag("files")
     void rejects_file_over_one_million_lines() throws IOException {
         byte[] bytes = utf8(HEADER + "k,p,all,\n".repeat(BatchUploads.MAX_LINES + 1));
         try (CsvFile csv = new CsvFile(TextFiles.open(new ByteArrayInputStream(bytes)))) {

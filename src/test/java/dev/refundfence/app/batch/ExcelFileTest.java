@@ -163,7 +163,8 @@ class ExcelFileTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
+    @Tag("files")
     void rejects_workbook_with_too_much_text() throws IOException {
         assertThat(rejection(withTexts(("<si><t>" + "a".repeat(100_000) + "</t></si>").repeat(520))))
                 .contains(TOO_LARGE);

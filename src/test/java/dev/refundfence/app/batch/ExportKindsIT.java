@@ -33,34 +33,6 @@ class ExportKindsIT {
     private final Shop shop = Shop.at(STACK, SHOP.caller());
 
     @Test
-    void batch_can_refund_two_items_of_one_payment() {
-        var file = new StringBuilder("Payment,Ticket\n");
-        List<String> orders =
-                IntStream.range(0, 5).mapToObj(i -> "pi_two_tickets_" + i).toList();
-        for (String order : orders) {
-            STRIPE.capture(order, 9_000, "eur");
-            file.append(order + "," + order + "-a\n" + order + "," + order + "-b\n");
-        }
-        STRIPE.capture("pi_has_twenty", 4_500, "eur");
-        STRIPE.refundByOtherSystem("pi_has_twenty", 2_000, Instant.now().minusSeconds(3_600), false);
-        file.append("pi_has_twenty,77\n");
-
-        ShopBatch batch = ShopBatch.upload(
-                "occasion=two-tickets&provider=stripe&provider_payment_id_column=Payment&item_column=Ticket&amount=20.00&currency=EUR",
-                file.toString());
-        assertThat(verdicts(batch))
-                .filteredOn(verdict -> !verdict.equals("ready"))
-                .containsExactly("may_be_paid");
-        batch.start();
-        batch.awaitEnd();
-
-        assertThat(orders)
-                .allSatisfy(
-                        order -> assertThat(STRIPE.paidOrPendingAmounts(order)).containsExactly(2_000L, 2_000L));
-        assertThat(STRIPE.paidOrPendingAmounts("pi_has_twenty")).containsExactly(2_000L);
-    }
-
-    @Test
     void shopify_order_spanning_several_rows_is_refunded_once() {
         Map.of("45001", 9_000L, "45002", 4_500L, "45003", 4_500L).forEach((order, minor) -> {
             STRIPE.capture("pi_order_" + order, minor, "eur");

@@ -194,7 +194,8 @@ class PaymentRowsTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
+    @Tag("files")
     void large_shuffled_report_is_grouped_by_payment() throws IOException {
         List<String> rows = new ArrayList<>();
         List<String> expected = new ArrayList<>();

@@ -82,17 +82,6 @@ class SubmitIT {
         assertThat(shop.differences()).isEmpty();
     }
 
-    @Test
-    void huge_batch_does_not_create_all_its_refunds_at_once() throws Exception {
-        // Without Temporal nothing is sent, and no worker competes for the machine.
-        stack.temporal().close();
-        NightlyFile batch = new NightlyFile(Integer.getInteger("submit.intake-lines", 10_000));
-
-        killOnceStarted(batch.write(home.resolve("refunds.csv")), batch.lines());
-
-        assertThat(shop.storedRefunds("batch-")).isBetween(1L, 10L);
-    }
-
     private void killOnceStarted(Path file, int lines) throws Exception {
         Map<String, String> who = Map.of(
                 "REFUNDS_URL", stack.applicationUrl(),

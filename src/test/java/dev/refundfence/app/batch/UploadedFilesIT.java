@@ -98,6 +98,8 @@ class UploadedFilesIT {
     }
 
     @Test
+    @Tag("long")
+    @Tag("files")
     void row_with_a_warning_is_not_paid_unless_that_warning_is_confirmed() throws IOException {
         assertThat(refunds("submit", "--yes", file(line("has_money", "20", ""))))
                 .endsWith("exit 0");
@@ -121,6 +123,8 @@ class UploadedFilesIT {
     }
 
     @Test
+    @Tag("long")
+    @Tag("files")
     void outdated_preview_cannot_be_started() throws IOException {
         Path old =
                 Files.move(file(line("outdated_1", "40", ""), line("outdated_2", "5", "")), folder.resolve("old.csv"));
@@ -140,6 +144,8 @@ class UploadedFilesIT {
     }
 
     @Test
+    @Tag("long")
+    @Tag("files")
     void cancelled_refund_does_not_make_the_submit_command_fail() throws IOException {
         Path file = file(line("kept", "5", ""), line("voucher", "5", ""));
         refunds("submit", file);
@@ -154,25 +160,8 @@ class UploadedFilesIT {
     }
 
     @Test
-    void batch_refund_needs_review_if_payment_was_refunded_after_preview() throws IOException {
-        SharedStack.STRIPE.capture("pi_overtaken", 10_000, "eur");
-        Path file = file("overtaken;stripe;pi_overtaken;100;30;;EUR\r\n");
-        String path = "/v1/batches/" + id(refunds("submit", file));
-        API.post("/v1/refunds", "overtaking", """
-                {"payment":{"provider":"stripe","provider_payment_id":"pi_overtaken"},"amount_minor":3000,"currency":"EUR"}""");
-        shop.awaitState("overtaking", "succeeded");
-
-        assertThat(start(path, API.get(path).text("digest")).brief()).isEqualTo("200 running");
-
-        shop.awaitZero("lines that are not submitted", () -> 1 - shop.storedRefunds("overtaken"));
-        shop.awaitState("overtaken", "manual_review");
-        assertThat(shop.stateAndReason("overtaken")).isEqualTo("manual_review possible_duplicate");
-        API.post(path + "/cancel", null, "");
-        shop.awaitState("overtaken", "cancelled");
-        assertThat(SharedStack.STRIPE.paidOrPendingAmounts("pi_overtaken")).containsExactly(3_000L);
-    }
-
-    @Test
+    @Tag("long")
+    @Tag("files")
     void retrying_unpaid_rows_does_not_overwrite_the_results_of_the_first_run() throws IOException {
         Path file =
                 file(line("again_1", "5", ""), line("again_2", "1.500", ""), "again_3;stripe;pi_again_3;;5;;EUR\r\n");
@@ -192,6 +181,8 @@ class UploadedFilesIT {
     }
 
     @Test
+    @Tag("long")
+    @Tag("files")
     void preview_reports_repeated_rows_of_same_payment() throws IOException {
         SharedStack.STRIPE.capture("pi_tickets", 9_000, "eur");
         Path export = Files.writeString(folder.resolve("tickets.csv"), "id,Price\npi_tickets,45\npi_tickets,45\n");

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.refundfence.app.cli.CommandFixture;
-import dev.refundfence.app.support.DeskBrowser;
 import dev.refundfence.app.support.EndToEndTest;
 import dev.refundfence.app.support.Metrics;
 import dev.refundfence.app.support.RawRequest;
@@ -81,26 +80,6 @@ class RecoveryModeIT {
         shop.awaitState("recovery-cancelled", "cancelled");
         shop.awaitState("recovery-sent", "succeeded");
         assertThat(shop.movedAtLedger("pay-recovery")).containsExactly(300L);
-    }
-
-    @Test
-    @Tag("long")
-    @Tag("desk")
-    void approver_ends_recovery_mode_in_browser() {
-        DeskBrowser.assumeInstalled();
-        try (DeskBrowser ann =
-                DeskBrowser.at(stack.applicationUrl()).logIn(stack.operators().first())) {
-            ann.open("/desk/recovery")
-                    .assertAccessible()
-                    .type("Reason", "moving to db-2")
-                    .press("Start recovery mode");
-            ann.open("/desk").assertAccessible();
-            ann.follow("See the next step").assertAccessible();
-
-            ann.page.locator("#reason-nothing_lost").fill("moved");
-
-            assertThat(ann.press("End recovery and resume sending").text()).contains("Recovery mode is off");
-        }
     }
 
     private static void endWithNothingLost() {

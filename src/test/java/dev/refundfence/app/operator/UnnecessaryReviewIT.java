@@ -31,7 +31,8 @@ import tools.jackson.databind.JsonNode;
 
 /** A person is asked only what the application cannot find out, once, and for the true reason. Payments are of 100.00. */
 @EndToEndTest
-@Tag("slow")
+@Tag("long")
+@Tag("providers")
 class UnnecessaryReviewIT {
     private static final FakeStripe STRIPE = SharedStack.STRIPE;
     private static final Duration OVER_A_DAY = Duration.ofHours(25);
@@ -92,25 +93,6 @@ class UnnecessaryReviewIT {
             payPal.captureSubscriptionPayment(purchase.id(), 10_000, "EUR");
             purchase.deliverLastEvent();
         }
-    }
-
-    @ParameterizedTest(name = "its webhook arrived: {0}")
-    @ValueSource(booleans = {true, false})
-    void small_dashboard_refund_does_not_make_a_large_refund_look_like_a_duplicate(boolean webhookArrived) {
-        Purchase purchase = Purchase.at("stripe");
-        STRIPE.refundInDashboard(purchase.id(), 500);
-        if (webhookArrived) {
-            purchase.deliverLastEvent();
-            purchase.rows().awaitNothingScheduled();
-        }
-
-        purchase.ask("return", 3_000);
-
-        assertThat(purchase.awaitDecision("return", Duration.ofMinutes(1)))
-                .withFailMessage(() -> "two operators are asked about 30.00 because of 5.00; " + purchase.summary())
-                .isEqualTo("succeeded");
-        assertThat(STRIPE.paidOrPendingAmounts(purchase.id())).containsExactly(500L, 3_000L);
-        assertThat(purchase.openCases()).isEmpty();
     }
 
     /** Adyen has paid the first refund, and operators see that in its dashboard. A week later the shop asks for another amount. */

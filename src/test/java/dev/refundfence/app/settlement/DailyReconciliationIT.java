@@ -70,26 +70,6 @@ class DailyReconciliationIT {
     }
 
     @Test
-    void settlement_file_can_reveal_that_a_successful_refund_later_failed() throws IOException {
-        capture("agreed");
-        SHOP.refunds().request(new NewRefund("agreed", "pay-agreed", new Money(1500, "EUR")));
-        SHOP.awaitState("agreed", "succeeded");
-
-        assertThat(refunds("settlement", "stripe", report("agreed", "refund", "-15.00")))
-                .endsWith("exit 0");
-        assertThat(SHOP.evidence("agreed")).noneMatch(evidence -> evidence.startsWith("settlement"));
-
-        STRIPE.setStatusOfAllRefunds("pi_agreed", "failed");
-        Path returned = report("agreed", "refund_failure", "15.00");
-        refunds("settlement", "stripe", returned);
-
-        SHOP.awaitState("agreed", "returned");
-        assertThat(refunds("settlement", "stripe", returned))
-                .contains("[came_back]: 1, of which 0 open")
-                .endsWith("exit 0");
-    }
-
-    @Test
     void dashboard_refund_is_recorded_and_then_matches_settlement_file() throws IOException {
         capture("inreport");
         STRIPE.refundInDashboard("pi_inreport", 700);

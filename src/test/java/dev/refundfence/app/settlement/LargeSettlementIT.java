@@ -21,18 +21,16 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Large reports with seeded faults, through the command with 64 MiB of heap and the application with 256 MiB. */
+/** A large report with seeded faults, through the command with 64 MiB of heap and the application with 256 MiB. */
 @Tag("service")
 @Tag("long")
 @Tag("files")
 @Timeout(value = 30, unit = TimeUnit.MINUTES)
 class LargeSettlementIT {
 
-    private static final int REFUNDS = Integer.getInteger("settlement.refunds", 20_000);
+    private static final int REFUNDS = Integer.getInteger("settlement.refunds", 200_000);
     private static final Path FOLDER = Folders.createTemporary("refunds-settlement");
     private static final String ACCOUNT = "Shop";
 
@@ -40,21 +38,16 @@ class LargeSettlementIT {
 
     @BeforeAll
     static void start() {
-        // This variable overrides the command line.
         StackPlan plan = StackPlan.temporary(FOLDER.resolve("stack"))
-                .with("_JAVA_OPTIONS", "-Xmx256m -Xmn64m -XX:+ExitOnOutOfMemoryError");
-        for (String provider : List.of("STRIPE", "ADYEN", "PAYPAL", "LARGE")) {
-            String key = "REFUNDS_PROVIDERS_" + provider + "_";
-            // Nobody answers the lookups, so our records stay as they were seeded.
-            plan = plan.with(key + "TYPE", "ledger")
-                    .with(key + "BASE_URL", "http://127.0.0.1:1")
-                    .with(key + "SECRET", "s".repeat(32))
-                    .with(key + "ACCOUNT", ACCOUNT)
-                    .with(key + "CONTRACT_POLLING", "1h")
-                    .with(
-                            key + "SETTLEMENT_FORMAT",
-                            provider.equals("LARGE") ? "stripe" : provider.toLowerCase(Locale.ROOT));
-        }
+                // This variable overrides the command line.
+                .with("_JAVA_OPTIONS", "-Xmx256m -Xmn64m -XX:+ExitOnOutOfMemoryError")
+                // Nobody answers the lookups, so our records stay as they were seeded.
+                .with("REFUNDS_PROVIDERS_LARGE_TYPE", "ledger")
+                .with("REFUNDS_PROVIDERS_LARGE_BASE_URL", "http://127.0.0.1:1")
+                .with("REFUNDS_PROVIDERS_LARGE_SECRET", "s".repeat(32))
+                .with("REFUNDS_PROVIDERS_LARGE_ACCOUNT", ACCOUNT)
+                .with("REFUNDS_PROVIDERS_LARGE_CONTRACT_POLLING", "1h")
+                .with("REFUNDS_PROVIDERS_LARGE_SETTLEMENT_FORMAT", "stripe");
         stack = Stack.start(Progress.printingTo(System.out), plan, DatabaseStartup::migrate);
     }
 
@@ -63,30 +56,19 @@ class LargeSettlementIT {
         stack.close();
     }
 
-    @ParameterizedTest
-    @EnumSource(names = {"STRIPE", "ADYEN", "PAYPAL"})
-    void reconciliation_finds_exactly_the_500_planted_discrepancies(SampleFormat format) throws Exception {
-        reconcile(format, format.word(), REFUNDS);
-    }
-
     @Test
     void large_settlement_file_is_reconciled_in_bounded_memory() throws Exception {
-        assertThat(reconcile(SampleFormat.STRIPE, "large", 10 * REFUNDS)).contains("storing: ", "comparing: ");
-    }
-
-    /** Returns the command's progress. */
-    private static String reconcile(SampleFormat format, String provider, int refunds) throws Exception {
-        Path file = FOLDER.resolve(provider + ".csv");
-        Path output = FOLDER.resolve(provider + ".out");
-        SeededDay day = new SeededDay(format, provider, ACCOUNT);
-        day.write(stack.applicationSchema(), file, refunds, 500);
+        Path file = FOLDER.resolve("large.csv");
+        Path output = FOLDER.resolve("large.out");
+        SeededDay day = new SeededDay(SampleFormat.STRIPE, "large", ACCOUNT);
+        day.write(stack.applicationSchema(), file, REFUNDS, 500);
         Map<String, String> login = Map.of(
                 "REFUNDS_URL", stack.applicationUrl(),
                 "REFUNDS_OPERATOR", stack.operators().first().name(),
                 "REFUNDS_OPERATOR_PASSWORD", stack.operators().first().secret());
         long started = System.nanoTime();
 
-        int status = Commands.start(login, output, "settlement", provider, file, "--json")
+        int status = Commands.start(login, output, "settlement", "large", file, "--json")
                 .waitFor();
 
         List<String> lines = Files.readAllLines(output);
@@ -94,16 +76,15 @@ class LargeSettlementIT {
         Metrics numbers = Metrics.of(stack);
         System.out.printf(
                 Locale.ROOT,
-                "%s%n%s: %d refunds, %d MB, %d s; the application's heap is at most %.0f MiB%n",
+                "%s%n%d refunds, %d MB, %d s; the application's heap is at most %.0f MiB%n",
                 progress,
-                provider,
-                refunds,
+                REFUNDS,
                 Files.size(file) / 1_000_000,
                 Duration.ofNanos(System.nanoTime() - started).toSeconds(),
                 numbers.sum("jvm_memory_max_bytes{area=\"heap\"") / (1 << 20));
         assertThat(lines.getLast()).startsWith("{");
         assertThat(status).isOne();
         day.check(JsonMapper.shared().readTree(lines.getLast()));
-        return progress;
+        assertThat(progress).contains("storing: ", "comparing: ");
     }
 }

@@ -39,6 +39,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -80,9 +81,20 @@ class MonthEndIT {
                         "DELETE f, l FROM settlement_files f JOIN settlement_lines l ON l.file_id = f.id WHERE f.name = 'month'"));
     }
 
+    @Test
+    void movements_agree_with_stripe_and_every_total_agrees_with_the_movements() throws IOException {
+        closeTwoMonths("stripe");
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"stripe", "adyen", "paypal", "mollie"})
-    void movements_agree_with_the_provider_and_every_total_agrees_with_the_movements(String name) throws IOException {
+    @ValueSource(strings = {"adyen", "paypal", "mollie"})
+    @Tag("long")
+    @Tag("files")
+    void movements_agree_with_the_other_providers(String name) throws IOException {
+        closeTwoMonths(name);
+    }
+
+    private void closeTwoMonths(String name) throws IOException {
         provider = name;
         fake = SharedStack.fake(name);
         deliveredEvents = fake.events().size();

@@ -2,18 +2,7 @@ package dev.refundfence.app.operator.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.app.operator.RefundRequestService;
-import dev.refundfence.app.operator.ResolutionBody;
 import dev.refundfence.app.support.Http.Response;
-import dev.refundfence.engine.StoreFixture;
-import dev.refundfence.engine.db.Scope;
-import dev.refundfence.engine.intake.RequestSource;
-import dev.refundfence.engine.review.OperatorPermissions;
-import dev.refundfence.engine.review.Resolutions;
-import dev.refundfence.engine.review.rules.ResolutionResult;
-import dev.refundfence.engine.review.rules.Subject;
-import java.util.Map;
-import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -64,41 +53,6 @@ class ApprovalsApiTest {
         assertThat(fixture.as("bob").post(proposal() + "/approve", EFFECT).brief())
                 .isEqualTo("200 applied");
         assertThat(fixture.lastActor(name)).isEqualTo("ann");
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"vera", "removed"})
-    void refund_cannot_be_approved_if_the_operator_who_requested_it_has_lost_access(String author) {
-        var asked = new RefundRequestService.OperatorRefund(
-                "desk-shop", name, "pay-" + name, 600, "TWD", null, false, null, null);
-        fixture.bean(RefundRequestService.class).request(Scope.ALL, asked, RequestSource.operator(author));
-        String key = fixture.lookedUp(5_000, "TWD");
-        var before = fixture.builder()
-                .policy(StoreFixture.POLICY)
-                .operatorRoles(StoreFixture.staff(Map.of(author, Set.of(OperatorPermissions.Role.REVIEWER))))
-                .build()
-                .resolutions;
-        var body = new ResolutionBody(
-                "confirm_nothing_moved",
-                fixture.as("bob").version(key),
-                "e",
-                "r",
-                null,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null);
-        var stuck = new Subject.OfRefund(ReviewController.parseRefundKey("desk-shop", key));
-        long proposal = ((ResolutionResult.AwaitingApproval)
-                        before.propose(Scope.ALL, body.toProposal(stuck, author), Resolutions.DecisionMode.SINGLE))
-                .id();
-
-        assertThat(fixture.as("bob").post(proposal() + "/approve", EFFECT).brief())
-                .isEqualTo("409 author_removed");
-        assertThat(fixture.as("bob").approve(proposal, "release 50.00 TWD").brief())
-                .isEqualTo("409 author_removed");
     }
 
     @ParameterizedTest

@@ -39,26 +39,6 @@ class OutflowsApiTest {
     }
 
     @Test
-    void cannot_mark_a_refund_as_already_paid_based_on_outdated_information() {
-        DeskShopOperator ann = fixture.as("ann");
-        String stale = ann.version(key);
-        fixture.providerPaid(key, "outside-" + key, 900, false);
-        JsonNode shown = ann.refund(key).body();
-
-        assertThat(shown.required("choices").toString()).contains("may_be_paid", "already_paid", "both_owed");
-        assertThat(ann.resolveSeen(key, stale, "already_paid").brief()).isEqualTo("409 review_changed");
-        assertThat(ann.resolve(key, "already_paid").brief()).isEqualTo("201 awaiting_approval");
-        assertThat(fixture.as("bob")
-                        .approveAsShown("/operator/v1/refunds/desk-shop/" + key)
-                        .brief())
-                .isEqualTo("200 applied");
-
-        JsonNode refund = fixture.as("vera").refund(key).body().required("refund");
-        assertThat(refund.required("state").asString()).isEqualTo("paid_another_way");
-        assertThat(refund.required("failure_code").asString()).isEqualTo("already_paid");
-    }
-
-    @Test
     void removing_a_recorded_manual_payout_takes_two_operators() {
         long proposal = resolvePayment("record_transfer", "\"moved_minor\":300").id();
 

@@ -63,7 +63,7 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.security.crypto.bcrypt.BCrypt;
 
 /** The operator API on a real database and real HTTP, without Temporal. It also creates refunds in review. */
-final class ReviewApiFixture implements AutoCloseable {
+final class ReviewApiFixture {
 
     static final String SECRET = "a-machine-made-secret-of-32-letters-or-more";
     static final Caller SHOP = new Caller("desk-shop");
@@ -78,7 +78,6 @@ final class ReviewApiFixture implements AutoCloseable {
     private static ReviewApiFixture shared;
 
     final SchemaAccess access = DatabaseServer.shared().freshSchema();
-    private final HikariDataSource pool;
     final Engine engine;
     private final ConfigurableApplicationContext context;
     final JdbcClient sql;
@@ -111,13 +110,18 @@ final class ReviewApiFixture implements AutoCloseable {
     })
     static class TestApplication {}
 
-    ReviewApiFixture() {
+    private ReviewApiFixture() {
         Schema.migrate(
                 new DatabaseLogin(access.url(), access.migrationUser(), access.migrationPassword()),
                 access.user(),
                 List.of("%"));
-        pool = Databases.pool(new DatabaseLogin(access.url(), access.user(), access.password()), "desk", 8);
-        engine = builder().build();
+        HikariDataSource pool =
+                Databases.pool(new DatabaseLogin(access.url(), access.user(), access.password()), "desk", 8);
+        engine = StoreFixture.builder(pool, PROVIDERS)
+                .policy(POLICY)
+                .operatorRoles(STAFF)
+                .workerName("w")
+                .build();
         // Not from the pool, whose connections have no autocommit.
         sql = JdbcClient.create(new DriverManagerDataSource(access.url(), access.user(), access.password()));
         context = new SpringApplicationBuilder(TestApplication.class)
@@ -163,15 +167,7 @@ final class ReviewApiFixture implements AutoCloseable {
                 Map.entry("refunds.operators[3].roles", "reviewer"));
     }
 
-    /** The application's settings, for another instance on these tables. */
-    Engine.Builder builder() {
-        return StoreFixture.builder(pool, PROVIDERS)
-                .policy(POLICY)
-                .operatorRoles(STAFF)
-                .workerName("w");
-    }
-
-    /** For tests that do not mind other tests' rows. It lives as long as the JVM. */
+    /** It lives as long as the JVM, so tests must not mind other tests' rows. */
     static synchronized ReviewApiFixture shared() {
         if (shared == null) {
             shared = new ReviewApiFixture();
@@ -258,12 +254,6 @@ final class ReviewApiFixture implements AutoCloseable {
                                 providerRefundId, List.of("w/" + key), amount, ReportedRefund.Status.SUCCEEDED)));
     }
 
-    /** The provider proves that it paid this refund as "pr-KEY", in TWD, and the refund is back in review. */
-    void paidInReview(String key, long minor) {
-        providerPaid(key, "pr-" + key, minor, true);
-        toReview(job(key), NextAction.RECONCILE);
-    }
-
     /** Claims the refund, begins the call, and moves it to review without a response. */
     void toReview(long jobId, NextAction call) {
 
@@ -315,11 +305,5 @@ final class ReviewApiFixture implements AutoCloseable {
                 .param(job(key))
                 .query(String.class)
                 .single();
-    }
-
-    @Override
-    public void close() {
-        context.close();
-        pool.close();
     }
 }

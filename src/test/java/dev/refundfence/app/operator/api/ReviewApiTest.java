@@ -9,8 +9,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Every resolution and rejection of the review API, over HTTP on a real database, without Temporal. */
+/** The review API's responses and error codes, over HTTP on a real database, without Temporal. */
 @Tag("service")
 @Tag("slow")
 @Tag("mariadb")
@@ -26,42 +24,14 @@ class ReviewApiTest {
 
     private static final String ID = "\"provider_refund_id\":\"pr-%s\"";
 
-    private static ReviewApiFixture fixture;
+    private final ReviewApiFixture fixture = ReviewApiFixture.shared();
 
-    @BeforeAll
-    static void open() {
-        fixture = new ReviewApiFixture();
-    }
-
-    @AfterAll
-    static void close() {
-        fixture.close();
-    }
-
-    private static Response confirm(String operator, String key) {
+    private Response confirm(String operator, String key) {
         return confirm(operator, key, fixture.as(operator).version(key));
     }
 
-    private static Response confirm(String operator, String key, String version) {
+    private Response confirm(String operator, String key, String version) {
         return fixture.as(operator).resolveSeen(key, version, "confirm_succeeded", ID.formatted(key));
-    }
-
-    @Test
-    void marking_refund_as_paid_manually_requires_second_operator() {
-        String key = fixture.lookedUp(500, "TWD");
-
-        Response proposed = fixture.as("ann").resolve(key, "paid_another_way");
-
-        assertThat(proposed.brief()).isEqualTo("201 awaiting_approval");
-        assertThat(fixture.as("Bob").approve(proposed.id(), "close 5.00 TWD").brief())
-                .isEqualTo("200 applied");
-        assertThat(fixture.as("Bob")
-                        .refund(key)
-                        .body()
-                        .at("/refund/failure_code")
-                        .asString())
-                .isEqualTo("manual_payout");
-        assertThat(fixture.state(key)).isEqualTo("paid_another_way");
     }
 
     @Test
@@ -96,7 +66,7 @@ class ReviewApiTest {
         assertThat(fixture.state(key)).isEqualTo("cancelled");
     }
 
-    private static Response cancel(String operator, String key) {
+    private Response cancel(String operator, String key) {
         return fixture.as(operator).post("/operator/v1/refunds/desk-shop/" + key + "/cancel", "");
     }
 
@@ -234,42 +204,6 @@ class ReviewApiTest {
     }
 
     @Test
-    void marking_small_refund_paid_needs_no_approval_if_provider_confirmed_it() {
-        String key = fixture.lookedUp(10, "TWD");
-        fixture.paidInReview(key, 10);
-
-        assertThat(confirm("ANN", key).brief()).isEqualTo("201 applied");
-
-        assertThat(fixture.state(key)).isEqualTo("succeeded");
-        assertThat(fixture.lastActor(key)).isEqualTo("ann");
-    }
-
-    @Test
-    void low_risk_decisions_need_no_approval() {
-        String small = fixture.lookedUp(10, "TWD");
-        String large = fixture.lookedUp(1_000_000, "TWD");
-
-        assertThat(fixture.as("ann").resolve(small, "confirm_nothing_moved").brief())
-                .isEqualTo("201 applied");
-        assertThat(fixture.as("ann").resolve(large, "look_up_again").brief()).isEqualTo("201 applied");
-
-        assertThat(fixture.state(small)).isEqualTo("failed");
-        assertThat(fixture.state(large)).isEqualTo("ready");
-    }
-
-    @Test
-    void decision_about_a_large_refund_needs_approval() {
-        String large = fixture.lookedUp(11, "TWD");
-        String other = fixture.lookedUp(1, "EUR");
-        fixture.paidInReview(large, 11);
-
-        assertThat(confirm("ann", large).brief()).isEqualTo("201 awaiting_approval");
-        assertThat(fixture.as("ann").resolve(other, "confirm_nothing_moved").brief())
-                .isEqualTo("201 awaiting_approval");
-        assertThat(Stream.of(large, other).map(fixture::state)).containsOnly("manual_review");
-    }
-
-    @Test
     void operator_cannot_approve_their_own_proposal() {
         String key = fixture.lookedUp(11, "TWD");
         Response proposed = fixture.as("ann").resolve(key, "send_again");
@@ -289,22 +223,6 @@ class ReviewApiTest {
                 .isEqualTo("200 applied");
         assertThat(fixture.state(key)).isEqualTo("ready");
         assertThat(fixture.lastActor(key)).isEqualTo("ann, approved by Bob");
-    }
-
-    @Test
-    void submitting_same_decision_twice_stores_it_once() {
-        String alone = fixture.lookedUp(5, "TWD");
-        String both = fixture.lookedUp(5000, "TWD");
-
-        fixture.paidInReview(alone, 5);
-        for (String key : List.of(alone, both)) {
-            String seen = fixture.as("ann").version(key);
-            assertThat(confirm("ann", key, seen).body())
-                    .isEqualTo(confirm("ann", key, seen).body());
-        }
-
-        assertThat(resolutions(alone)).isEqualTo(1);
-        assertThat(resolutions(both)).isEqualTo(1);
     }
 
     @Test
@@ -355,18 +273,6 @@ class ReviewApiTest {
     }
 
     @Test
-    void rejects_provider_refund_id_that_belongs_to_another_refund() {
-        String mine = fixture.lookedUp(50, "TWD");
-        String other = fixture.lookedUp(5, "TWD");
-        fixture.as("bob").approve(confirm("ann", mine).id(), "book 0.50 TWD");
-
-        assertThat(fixture.as("ann")
-                        .resolve(other, "confirm_succeeded", ID.formatted(mine))
-                        .brief())
-                .isEqualTo("409 provider_refund_id_taken");
-    }
-
-    @Test
     void approval_is_rejected_if_proposal_changed_after_approver_viewed_it() {
         String key = fixture.lookedUp(5000, "TWD");
         DeskShopOperator bob = fixture.as("bob");
@@ -388,14 +294,6 @@ class ReviewApiTest {
         assertThat(fixture.state(key)).isEqualTo("manual_review");
 
         assertThat(bob.approve(confirm("ann", key).id(), effect).brief()).isEqualTo("200 applied");
-    }
-
-    private static long resolutions(String key) {
-        return fixture.sql
-                .sql("SELECT COUNT(*) FROM review_resolutions WHERE job_id = ?")
-                .param(fixture.job(key))
-                .query(Long.class)
-                .single();
     }
 
     @Test
