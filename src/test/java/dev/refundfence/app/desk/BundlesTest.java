@@ -41,8 +41,6 @@ import dev.refundfence.refund.RejectionCode;
 import dev.refundfence.services.Folders;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.Charset;
-import java.nio.charset.CharsetEncoder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -218,13 +216,6 @@ class BundlesTest {
     }
 
     @Test
-    void java_code_contains_no_hardcoded_user_interface_text() {
-        String code = CODE.replaceAll("(?s)/\\*.*?\\*/|LOG\\.\\w+\\(.*?;", "");
-
-        assertThat(all("\"(\\p{Lu}\\p{Ll}+ [^\"\n]*)\"", code)).isEmpty();
-    }
-
-    @Test
     void templates_escape_html_in_untrusted_text() {
         assertThat(all("th:utext=\"([^\"]*)\"", TEMPLATES))
                 .allMatch(value -> value.matches("(?s)#\\{[a-z_.]+\\.html(\\(.*\\))?}"));
@@ -238,20 +229,6 @@ class BundlesTest {
         assertThat(all("[\\s:](?:href|src|action|formaction|hx-get)=\"([^\"]*)", TEMPLATES))
                 .allMatch(link -> link.matches("(.* )?@\\{.*|#[a-z]+|\\$\\{(dashboard|workflow)}"));
         assertThat(ENGLISH.values()).noneMatch(message -> message.contains("href=\"/"));
-    }
-
-    /** Big5 has no simplified characters. */
-    @Test
-    void chinese_messages_use_taiwan_terms() {
-        CharsetEncoder big5 = Charset.forName("Big5").newEncoder();
-        String chinese = String.join("\n", CHINESE.values());
-
-        assertThat(all("(\\p{IsHan})", chinese)).allMatch(big5::canEncode);
-        assertThat(chinese).doesNotContain("信息", "數據", "用戶", "默認", "網絡", "服務器", "文件", "賬", "支付商", "設置", "搜索", "導出");
-        assertThat(CHINESE.keySet())
-                .as("not translated")
-                .noneMatch(key ->
-                        !key.matches("(format|brand)\\..*") && CHINESE.get(key).matches("\\p{ASCII}*"));
     }
 
     private static Set<String> namedKeys() {

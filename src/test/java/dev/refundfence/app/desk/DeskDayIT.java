@@ -13,7 +13,6 @@ import dev.refundfence.app.support.DeskScene;
 import dev.refundfence.app.support.EndToEndTest;
 import dev.refundfence.app.support.SharedStack;
 import dev.refundfence.core.Money;
-import dev.refundfence.fake.FakeProvider;
 import dev.refundfence.services.Instance;
 import dev.refundfence.services.StackOperators.Operator;
 import java.time.Duration;
@@ -97,38 +96,6 @@ class DeskDayIT {
         assertThat(asked.getAttribute("title")).endsWith(at.toString().substring(11, 19) + " UTC");
         assertThat(ann.page.getByText("provider’s dashboard").getAttribute("href"))
                 .isEqualTo("https://dashboard.stripe.com/test/payments/pi_return20377");
-    }
-
-    @Test
-    @Order(2)
-    void unanswered_provider_call_is_shown_as_outcome_unknown() {
-        // The pause stops the resend, so the outcome stays unknown while the page is read.
-        scene.stripe.injectFaults(DeskScene.atStripe("return-20391"), FakeProvider.Fault.REQUEST_IS_LOST);
-        scene.stripe.beforeRefunding(payment -> scene.shop.allowSendsTo("stripe", false));
-        try {
-            scene.ask("return-20391", AMOUNT, "Never arrived");
-            scene.shop.awaitAttempt("return-20391", "send unknown");
-
-            assertThat(ann.open(scene.page("refund", "return-20391"))
-                            .assertAccessible()
-                            .text())
-                    .contains("€89.90 Outcome unknown", "We cannot confirm yet", "do not refund the customer")
-                    .doesNotContain("not been refunded", "was refunded");
-        } finally {
-            scene.stripe.beforeRefunding(payment -> {});
-            scene.shop.allowSendsTo("stripe", true);
-        }
-        scene.shop.awaitState("return-20391", "succeeded");
-    }
-
-    @Test
-    @Order(2)
-    void refund_in_review_shows_amount_provider_paid() {
-        assertThat(ann.open(scene.page("refund", "return-20418"))
-                        .assertAccessible()
-                        .text())
-                .contains("Refunded, being checked", "it has refunded €249.01", "Next step: Check the refund")
-                .doesNotContainIgnoringCase("not confirmed", "Unconfirmed, subtracted from balance");
     }
 
     @Test
@@ -252,22 +219,24 @@ class DeskDayIT {
                 .contains("JP¥12,000", "second-operator marked the refund as handled");
     }
 
+    /** The shared stack lets one person refund 50.00 CHF of a payment. */
     @Test
     @Order(5)
-    void menu_badge_counts_refund_awaiting_approval() {
-        scene.ask("return-30001", new Money(90_000, "CHF"), "Never arrived");
-        assertThat(bob.open("/desk").page.locator("nav .count").innerText()).isEqualTo("1");
-        assertThat(bob.open(scene.page("refund", "return-30001")).text())
-                .contains("CHF 900.00 Awaiting approval", "A colleague needs to check your refund");
+    void small_refund_is_sent_without_a_second_approval() {
+        scene.capture("18000", new Money(4_500, "CHF"));
 
-        bob.follow("Review and approve").press("Approve and send");
+        ann.open("/desk").search("pay-18000").assertAccessible();
+        ann.press("Refund this payment").assertAccessible().picture("refund-dialog");
+        assertThat(ann.text()).contains("Refund CHF 45.00?", "This refund is sent immediately");
+        String key =
+                ann.type("Reason", "ticket 4711").press("Refund CHF").page.url().replaceAll(".*key=", "");
 
-        assertThat(bob.page.locator("nav .count").count()).isZero();
-        scene.shop.awaitState("return-30001", "succeeded");
+        scene.shop.awaitState(key, "succeeded");
+        assertThat(scene.moved("18000")).containsExactly(4_500L);
     }
 
     @Test
-    @Order(5)
+    @Order(6)
     void reducing_a_role_also_affects_an_operator_who_is_already_logged_in() {
         Instance restarted = scene.stack.addApplication(
                 Map.of("REFUNDS_OPERATORS_0_ROLES_0", "viewer", "REFUNDS_OPERATORS_0_ROLES_1", "viewer"));
@@ -295,7 +264,7 @@ class DeskDayIT {
     }
 
     @Test
-    @Order(5)
+    @Order(6)
     void changing_a_password_logs_out_only_that_user() {
         Instance restarted = scene.stack.addApplication(
                 Map.of("REFUNDS_OPERATORS_1_PASSWORD", "{noop}" + SharedStack.SECRET + "somebody-else"));
@@ -311,7 +280,7 @@ class DeskDayIT {
     }
 
     @Test
-    @Order(6)
+    @Order(7)
     void active_session_ends_after_twelve_hours() {
         ann.open("/desk");
         scene.sql()
@@ -325,7 +294,7 @@ class DeskDayIT {
     }
 
     @Test
-    @Order(6)
+    @Order(7)
     void password_guessing_hits_operator_api_rate_limit() {
         try (DeskBrowser guesser = DeskBrowser.withoutJavaScript(scene.stack.applicationUrl())) {
             guesser.open("/desk/login");

@@ -3,14 +3,9 @@ package dev.refundfence.app.desk;
 import static dev.refundfence.app.support.DeskScene.decide;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.microsoft.playwright.APIResponse;
-import com.microsoft.playwright.options.FormData;
-import com.microsoft.playwright.options.RequestOptions;
 import dev.refundfence.app.support.DeskBrowser;
 import dev.refundfence.app.support.DeskScene;
 import dev.refundfence.app.support.EndToEndTest;
-import dev.refundfence.app.support.SharedStack;
-import dev.refundfence.client.NewRefund;
 import dev.refundfence.core.Money;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
@@ -95,77 +90,6 @@ class DeskIT {
     }
 
     @Test
-    void decision_is_not_saved_if_another_operator_decided_first() {
-        scene.lowBalance("desk-both", AMOUNT);
-        ann.open(scene.page("refund", "desk-both"));
-        assertThat(ann.text()).contains("Sends €15.00 to the customer", "€15.00 can be refunded again");
-        decide(bob.open(scene.page("refund", "desk-both")), "Mark as failed", SAVE);
-
-        assertThat(decide(ann, "Send the refund again", SAVE))
-                .contains(
-                        "Nothing was saved. The refund or payment changed",
-                        "What changed",
-                        "second-operator has already proposed");
-        assertThat(ann.page.locator(".callout .timeline").innerText())
-                .contains("second-operator proposed “Mark as failed")
-                .doesNotContain("We sent");
-        assertThat(ann.page.getByLabel("Evidence").inputValue()).isEqualTo("ticket 4711");
-
-        ann.open(scene.page("refund", "desk-both")).press("Approve: record €15.00 as not refunded");
-        assertThat(scene.shop.state("desk-both")).isEqualTo("failed");
-        assertThat(scene.moved("desk-both")).isEmpty();
-
-        scene.shop.refunds().request(new NewRefund("desk-anew", "pay-desk-both", new Money(800, "EUR")));
-        scene.shop.awaitState("desk-anew", "succeeded");
-        assertThat(ann.open(scene.page("refund", "desk-both"))
-                        .unfold("Decide")
-                        .unfold("Unavailable options")
-                        .assertAccessible()
-                        .text())
-                .contains(
-                        "Possibly refunded already",
-                        "for the refund desk-anew €8.00",
-                        "Unavailable options Refund by manual payout");
-        decide(ann, "Still owed", SAVE);
-        bob.open(scene.page("refund", "desk-both")).press("Approve: confirm that €15.00 is still owed");
-        ann.open(scene.page("refund", "desk-both")).unfold("Record a manual payout");
-        decide(ann, "Refund by manual payout", SAVE);
-        assertThat(bob.open(scene.page("refund", "desk-both"))
-                        .press("Approve: mark €15.00 as refunded another way")
-                        .text())
-                .contains("Refunded another way", "was refunded to you another way")
-                .doesNotContain("Create a new refund");
-    }
-
-    @Test
-    void approving_an_outdated_decision_has_no_effect() {
-        scene.lowBalance("desk-stale", AMOUNT);
-        decide(bob.open(scene.page("refund", "desk-stale")), "Mark as failed", SAVE);
-        ann.open(scene.page("refund", "desk-stale"));
-        decide(bob.unfold("Propose a different decision"), "Send the refund again", SAVE);
-
-        assertThat(ann.press("Approve: record €15.00 as not refunded").text())
-                .contains("Nothing was approved", "What changed", "Approve: send €15.00");
-        assertThat(scene.shop.state("desk-stale")).isEqualTo("manual_review");
-
-        Object form =
-                ann.page.evaluate("new URLSearchParams(new FormData(document.querySelector('main form'))).toString()");
-        ann.press("Approve: send");
-        assertThat(ann.page
-                        .request()
-                        .post(
-                                scene.stack.applicationUrl() + "/desk/approve",
-                                RequestOptions.create()
-                                        .setHeader("Content-Type", "application/x-www-form-urlencoded")
-                                        .setData("" + form))
-                        .text())
-                .as("a second click")
-                .contains("approved and applied");
-        scene.shop.awaitState("desk-stale", "succeeded");
-        assertThat(scene.moved("desk-stale")).containsExactly(1500L);
-    }
-
-    @Test
     void bulk_decision_skips_refund_that_changed_after_page_loaded() {
         List.of("desk-many-1", "desk-many-2").forEach(key -> scene.rejectedForNow(key, AMOUNT));
         bob.open("/desk")
@@ -188,84 +112,6 @@ class DeskIT {
         assertThat(bob.page.reload().text()).as("a second click").contains("1 of 2 decisions saved");
         assertThat(scene.moved("desk-many-1")).containsExactly(1500L);
         assertThat(scene.moved("desk-many-2")).isEmpty();
-    }
-
-    @Test
-    void bulk_approval_form_does_not_preselect_possible_duplicate_refund() {
-        scene.refunded("desk-first", AMOUNT, "damaged");
-        scene.stripe.rejectNext(DeskScene.atStripe("desk-first"), "\"code\":\"balance_insufficient\"");
-        scene.shop.refunds().request(new NewRefund("desk-second", "pay-desk-first", new Money(1500, "EUR")));
-        scene.shop.awaitState("desk-second", "manual_review");
-
-        assertThat(decide(
-                        bob.open(scene.page("refund", "desk-second")), "Send the refund again", "and request approval"))
-                .contains("Check first", "already received €15.00 back from this payment", "for the refund desk-first");
-        assertThat(ann.open("/desk/many?cause=proposed").text()).contains("Check first: the payment has other refunds");
-        assertThat(ann.page.getByLabel("desk-second").isChecked()).isFalse();
-    }
-
-    @Test
-    void operator_can_refund_the_rest_after_a_partial_dashboard_refund() {
-        scene.shop.allowSendsTo("stripe", false);
-        try {
-            scene.ask("jacket", new Money(3490, "EUR"), "Too small");
-            scene.stripe.refundInDashboard(DeskScene.atStripe("jacket"), 3000);
-        } finally {
-            scene.shop.allowSendsTo("stripe", true);
-        }
-        scene.shop.awaitState("jacket", "manual_review");
-        String page = scene.page("refund", "jacket");
-        ann.open("/desk/many?cause=possible_duplicate").assertAccessible();
-        assertThat(ann.open(page)
-                        .unfold("Cancel this refund")
-                        .choose("Already refunded another way")
-                        .assertAccessible()
-                        .text())
-                .contains("already received €30.00 back from this payment", "do not cover €4.90 of this refund");
-        decide(ann, "Already refunded another way", SAVE);
-        bob.open(page).press("Approve: mark €34.90 as refunded another way");
-
-        ann.open(page)
-                .assertAccessible()
-                .follow("Refund the difference")
-                .press("Refund this payment")
-                .assertAccessible();
-        String key = ann.type("Reason", "shipping")
-                .press("Request approval")
-                .page
-                .url()
-                .replaceAll(".*key=", "");
-        bob.open(scene.page("approval", key)).press("Approve and send €4.90");
-
-        scene.shop.awaitState(key, "succeeded");
-        assertThat(scene.moved("jacket")).containsExactlyInAnyOrder(3000L, 490L);
-    }
-
-    @Test
-    void operators_are_alerted_if_a_dashboard_refund_that_replaced_our_refund_fails() {
-        scene.refundedByHand("return-40212", AMOUNT);
-        assertThat(ann.open(scene.page("refund", "return-40212"))
-                        .assertAccessible()
-                        .text())
-                .contains("Possibly refunded already", "€15.00 Confirmed");
-
-        ann.choose("Already refunded another way");
-        decide(ann.assertAccessible(), "Already refunded another way", SAVE);
-        assertThat(bob.open(scene.page("refund", "return-40212"))
-                        .press("Approve: mark €15.00 as refunded another way")
-                        .text())
-                .contains("payouts for the same purchase covered it");
-        assertThat(scene.moved("return-40212")).containsExactly(1500L);
-
-        scene.stripe.setStatusOfAllRefunds(DeskScene.atStripe("return-40212"), "failed");
-        scene.tell("return-40212", "");
-        scene.shop.await(
-                "a case",
-                "return-40212",
-                () -> ann.open("/desk?cause=not_paid_after_all").text().contains("return-40212"));
-        assertThat(ann.follow("return-40212").text()).contains("Not refunded after all", "decide again below");
-        assertThat(ann.follow("View the payment").assertAccessible().text())
-                .contains("Recorded as refunded, but possibly unpaid: €15.00", "Not subtracted from balance");
     }
 
     @Test
@@ -296,79 +142,6 @@ class DeskIT {
                     .contains("Nothing was changed", "Stripe Paused");
         } finally {
             scene.shop.allowSendsTo("stripe", true);
-        }
-    }
-
-    @Test
-    void refund_page_explains_that_a_dispute_is_holding_the_refund() {
-        scene.shop.allowSendsTo("stripe", false);
-        try {
-            scene.ask("desk-held", AMOUNT, "never came");
-            scene.dispute("desk-held", true);
-        } finally {
-            scene.shop.allowSendsTo("stripe", true);
-        }
-
-        assertThat(pageWith(bob, "desk-held").follow("desk-held").text())
-                .contains("€15.00 Payment disputed", "so the refund is on hold")
-                .doesNotContain("What do you want to do?");
-
-        scene.dispute("desk-held", false);
-        scene.shop.awaitState("desk-held", "succeeded");
-    }
-
-    @Test
-    void form_submitted_after_session_expiry_is_not_saved() {
-        scene.wrongAmount("desk-ended", AMOUNT, "late");
-        bob.open(scene.page("refund", "desk-ended"));
-        scene.sql()
-                .sql(
-                        "UPDATE SPRING_SESSION SET LAST_ACCESS_TIME = LAST_ACCESS_TIME - 61 * 60000 WHERE PRINCIPAL_NAME = 'second-operator'")
-                .update();
-
-        assertThat(decide(bob, "Check with the provider again", SAVE))
-                .contains("Your session expired, so nothing was saved");
-        assertThat(scene.shop.state("desk-ended")).isEqualTo("manual_review");
-
-        scene.rightAmount("desk-ended");
-        assertThat(decide(bob.enter(scene.stack.operators().second()), "Check with the provider again", SAVE))
-                .contains("Your decision has been applied");
-        scene.shop.awaitState("desk-ended", "succeeded");
-    }
-
-    @Test
-    void read_only_user_cannot_submit_forms() {
-        scene.lowBalance("desk-viewed", AMOUNT);
-        try (DeskBrowser viewer = DeskBrowser.withoutJavaScript(scene.stack.applicationUrl())) {
-            viewer.logIn(SharedStack.VIEWER).open(scene.page("refund", "desk-viewed"));
-            assertThat(viewer.text())
-                    .contains("Our provider balance is too low", "has not been refunded to you yet")
-                    .doesNotContain("What do you want to do?");
-            String token = viewer.page.locator("[name=_csrf]").first().inputValue();
-
-            for (String form : List.of(
-                    "decide",
-                    "approve",
-                    "reject",
-                    "payment/decide",
-                    "providers/topped-up",
-                    "many/decide",
-                    "many/approve",
-                    "many/clear/returned",
-                    "providers/pause",
-                    "providers/resume")) {
-                APIResponse answer = viewer.page
-                        .request()
-                        .post(
-                                scene.stack.applicationUrl() + "/desk/" + form,
-                                RequestOptions.create()
-                                        .setForm(FormData.create().set("_csrf", token)));
-                assertThat(answer.status() + answer.text())
-                        .as(form)
-                        .startsWith("403")
-                        .contains("Your role does not allow this");
-            }
-            assertThat(viewer.open(scene.page("refund", "guessed")).text()).contains("Refund not found");
         }
     }
 

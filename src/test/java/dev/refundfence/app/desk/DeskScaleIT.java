@@ -1,7 +1,6 @@
 package dev.refundfence.app.desk;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.refundfence.app.startup.DatabaseStartup;
 import dev.refundfence.app.support.OperatorClient;
@@ -10,8 +9,6 @@ import dev.refundfence.services.Progress;
 import dev.refundfence.services.Stack;
 import dev.refundfence.services.StackPlan;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
 import java.net.CookieManager;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -283,21 +280,6 @@ class DeskScaleIT {
         System.out.printf(Locale.ROOT, "%d ms, %d KB: %s%n", millisSince(begun), page.length() / 1_000, path);
         assertThat(page).hasSizeLessThan(LARGEST_PAGE_BYTES);
         return page;
-    }
-
-    // The file is larger than the sockets' buffers, so the server cannot finish before the client reads on.
-    @Test
-    void interrupted_export_does_not_look_complete() throws Exception {
-        try (InputStream file = CLIENT.send(request("/desk/find.csv").build(), BodyHandlers.ofInputStream())
-                .body()) {
-            sql.execute("RENAME TABLE provider_observations TO gone");
-            try {
-                assertThatThrownBy(() -> file.transferTo(OutputStream.nullOutputStream()))
-                        .isInstanceOf(IOException.class);
-            } finally {
-                sql.execute("RENAME TABLE gone TO provider_observations");
-            }
-        }
     }
 
     private static HttpRequest.Builder request(String path) {

@@ -152,6 +152,8 @@ class RepeatedFormsTest {
     }
 
     @Test
+    @Tag("long")
+    @Tag("desk")
     void notice_of_a_repeat_is_shown_once_and_says_if_it_is_old() {
         String refund = returned();
         Page list = ann.open("/desk/many?cause=returned");

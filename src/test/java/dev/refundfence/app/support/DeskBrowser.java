@@ -72,7 +72,6 @@ public final class DeskBrowser implements AutoCloseable {
     private final String url;
     private final boolean javaScript;
     private final List<String> scriptErrors = new CopyOnWriteArrayList<>();
-    private int clicks;
 
     private DeskBrowser(String url, boolean javaScript, String language) {
         this.url = url;
@@ -103,7 +102,7 @@ public final class DeskBrowser implements AutoCloseable {
         return inLanguage(url, "en-US");
     }
 
-    public static DeskBrowser inLanguage(String url, String language) {
+    private static DeskBrowser inLanguage(String url, String language) {
         return new DeskBrowser(url, true, language);
     }
 
@@ -171,7 +170,6 @@ public final class DeskBrowser implements AutoCloseable {
 
     /** Toggles the checkbox whose label contains this text. */
     public DeskBrowser toggle(String label) {
-        clicks++;
         tabTo(page.getByRole(AriaRole.CHECKBOX, new Page.GetByRoleOptions().setName(label)));
         page.keyboard().press("Space");
         return this;
@@ -179,7 +177,6 @@ public final class DeskBrowser implements AutoCloseable {
 
     /** Chooses the radio button whose label contains this text. */
     public DeskBrowser choose(String label) {
-        clicks++;
         Locator radio = page.getByRole(AriaRole.RADIO, new Page.GetByRoleOptions().setName(label));
         tabTo(page.locator("input[type=radio][name='" + radio.getAttribute("name") + "']"));
         page.keyboard().press("Space");
@@ -192,7 +189,6 @@ public final class DeskBrowser implements AutoCloseable {
 
     /** Chooses the option with this text in the list with this label, by typing it. */
     public DeskBrowser select(String label, String option) {
-        clicks++;
         Locator list = page.getByRole(
                 AriaRole.COMBOBOX, new Page.GetByRoleOptions().setName(label).setExact(true));
         tabTo(list);
@@ -215,7 +211,6 @@ public final class DeskBrowser implements AutoCloseable {
 
     /** Opens the folded part whose summary contains this text. */
     public DeskBrowser unfold(String summary) {
-        clicks++;
         tabTo(page.locator("summary", new Page.LocatorOptions().setHasText(summary)));
         page.keyboard().press("Enter");
         return this;
@@ -226,24 +221,18 @@ public final class DeskBrowser implements AutoCloseable {
         return activate(page.getByRole(AriaRole.LINK, new Page.GetByRoleOptions().setName(link)));
     }
 
-    /** Searches with the field beside the menu. That counts as no click. */
+    /** Searches with the field beside the menu. */
     public DeskBrowser search(String text) {
         Locator field = page.locator(".search input");
         tabTo(field);
         page.keyboard().insertText(text);
-        return pressEnterOn(field);
+        return activate(field);
     }
 
     /** Chooses a file for the field with this label. */
     public DeskBrowser attach(String label, Path file) {
-        clicks++;
         page.getByLabel(label).setInputFiles(file);
         return this;
-    }
-
-    public DeskBrowser activate(Locator target) {
-        clicks++;
-        return pressEnterOn(target);
     }
 
     /**
@@ -269,7 +258,7 @@ public final class DeskBrowser implements AutoCloseable {
         return this;
     }
 
-    private DeskBrowser pressEnterOn(Locator target) {
+    public DeskBrowser activate(Locator target) {
         tabTo(target);
         AtomicBoolean loaded = new AtomicBoolean();
         Consumer<Page> listener = any -> loaded.set(true);
@@ -278,13 +267,6 @@ public final class DeskBrowser implements AutoCloseable {
         page.waitForCondition(loaded::get);
         page.offLoad(listener);
         return this;
-    }
-
-    /** How many links, buttons, boxes and lists this person has used since the last call. Typing and {@link #open} do not count. */
-    public int takeClicks() {
-        int taken = clicks;
-        clicks = 0;
-        return taken;
     }
 
     /** Presses Tab until one of the elements has the focus. A way that an earlier call has gone is skipped. */

@@ -85,31 +85,6 @@ public final class DeskScene implements AutoCloseable {
         stripe.overstateRefunds(atStripe(key), 0);
     }
 
-    /** Stopped before its send, because the same amount was refunded in Stripe's dashboard meanwhile. */
-    public void refundedByHand(String key, Money amount) {
-        refundedByHand(List.of(key), amount);
-    }
-
-    public void refundedByHand(List<String> keys, Money amount) {
-        shop.allowSendsTo("stripe", false);
-        try {
-            for (String key : keys) {
-                ask(key, amount, "Never arrived");
-                stripe.refundInDashboard(atStripe(key), amount.minor());
-            }
-        } finally {
-            shop.allowSendsTo("stripe", true);
-        }
-        keys.forEach(key -> shop.awaitState(key, "manual_review"));
-    }
-
-    /** Declined once. */
-    public void lowBalance(String key, Money amount) {
-        stripe.rejectNext(atStripe(key), "\"code\":\"balance_insufficient\"");
-        ask(key, amount, "order cancelled");
-        shop.awaitState(key, "manual_review");
-    }
-
     /** Declined once, because of our account. */
     public void rejectedForNow(String key, Money amount) {
         stripe.rejectNext(atStripe(key), "\"code\":\"account_invalid\"");
@@ -136,10 +111,6 @@ public final class DeskScene implements AutoCloseable {
     public void tell(String key, String fields) {
         String event = stripe.latestRefundEventJson("evt_" + UUID.randomUUID(), "refund.updated", atStripe(key));
         StripeAccount.sendWebhook(stack.applicationUrl(), event.replace("\"metadata\":", fields + "\"metadata\":"));
-    }
-
-    public void dispute(String key, boolean open) {
-        assertThat(shop.client().markDisputed("pay-" + key, open).status()).isEqualTo(200);
     }
 
     /** As the user who may change everything. */

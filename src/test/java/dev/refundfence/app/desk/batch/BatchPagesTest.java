@@ -169,6 +169,26 @@ class BatchPagesTest {
     }
 
     @Test
+    void preview_of_a_corrected_file_lists_the_changed_lines() {
+        check();
+        var request =
+                new BatchLine.Request(new OperationKey("k-" + payment), payment, 100L, "EUR", null, null, Map.of());
+        List<BatchLine> lines = List.of(new BatchLine.Parsed(2, List.of(payment), request));
+        Batch wrong = batch();
+        var file =
+                new BatchUploads.FileInfo(StoreFixture.SHOP, "ann", "right.csv", wrong.header(), wrong.format(), null, id);
+        long corrected = store.engine
+                .batchUploads
+                .upload(file, lines.iterator(), payment + "corrected")
+                .batch()
+                .id();
+        check(corrected);
+
+        assertThat(bob.open("/desk/batch?id=" + corrected).text())
+                .containsSubsequence("Changed lines 1", "Show the changed lines", "€15.00", "€1.00");
+    }
+
+    @Test
     void uploader_cannot_approve_own_batch() {
         check();
         assertThat(ann.open(page).send("/desk/batch/approve").text()).contains("The batch was not approved");

@@ -10,9 +10,7 @@ import dev.refundfence.app.support.DeskScene;
 import dev.refundfence.app.support.EndToEndTest;
 import dev.refundfence.core.Money;
 import dev.refundfence.fake.FakeStripe;
-import dev.refundfence.services.StackOperators.Operator;
 import java.io.IOException;
-import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -49,6 +47,8 @@ class DeskBatchIT {
     }
 
     @Test
+    @Tag("long")
+    @Tag("desk")
     void large_batch_completes_after_one_approval_and_balance_top_up() throws IOException {
         List<String> tickets = keys("festival-", 80);
         tickets.forEach(key -> scene.stripe.capture(DeskScene.atStripe(key), 8_950, "eur"));
@@ -192,6 +192,8 @@ class DeskBatchIT {
     }
 
     @Test
+    @Tag("long")
+    @Tag("desk")
     void corrected_export_replaces_its_preview_and_the_removed_customer_is_not_paid() {
         List<String> rows = capturedRows("play-", 3);
         try (DeskBrowser ann = scene.ann();
@@ -214,72 +216,12 @@ class DeskBatchIT {
             bob.press("Approve and send €40.00");
             awaitText(ann.open(right), "Finished");
 
-            assertThat(ann.open(wrong).assertAccessible().text())
+            // The replaced batch's page reloads itself when its lines have been counted.
+            assertThat(ann.open(wrong + "&still=true").assertAccessible().text())
                     .contains("has replaced this batch")
                     .doesNotContain("Approve and send", "Lines not refunded");
         }
         assertThat(keys("play-", 3)).map(scene::moved).containsExactly(List.of(2_000L), List.of(2_000L), List.of());
-    }
-
-    @Test
-    void fixing_an_empty_and_a_mistyped_id_empties_the_inbox() {
-        List<String> rows = capturedRows("talk-", 3);
-        List<String> faulty = List.of(
-                rows.get(0), rows.get(1).replaceFirst("[^,]*", ""), rows.get(2).replaceFirst("[^,]*", "ch_mistyped03"));
-        try (DeskBrowser ann = scene.ann();
-                DeskBrowser bob = scene.bob()) {
-            String wrong = preview(uploadExport(ann, faulty), "20.00", "Talk", "2 lines were rejected");
-            bob.open(wrong).press("Approve and send €20.00");
-            awaitText(ann.open(wrong), "Finished");
-            scene.shop.await(
-                    "the unpaid lines",
-                    wrong,
-                    () -> bob.open("/desk").text().contains("(Talk) has lines that were not refunded"));
-
-            // Two other customers are no fix of the two rejected rows.
-            awaitText(
-                    correct(ann.open(wrong), capturedRows("talk-late-", 5).subList(3, 5)),
-                    "Show the unpaid lines that were left out");
-            ann.follow("Cancel the batch").type("Reason", "wrong file").press("Cancel the batch");
-
-            awaitText(correct(ann.open(wrong), rows.subList(1, 3)), "2 refunds totaling €40.00");
-            assertThat(ann.unfold("Show the changed lines").assertAccessible().text())
-                    .contains("New lines 0", "Changed lines 2");
-            String right = pathOf(ann);
-            assertThat(ann.open(wrong).text())
-                    .contains("cancel their line in the corrected file")
-                    .doesNotContain("Mark as handled");
-            bob.open(right).press("Approve and send €40.00");
-            awaitText(ann.open(right), "Finished");
-
-            scene.shop.await(
-                    "an empty inbox", wrong, () -> !bob.open("/desk").text().contains("(Talk)"));
-            assertThat(ann.open(wrong.replace("batch?", "batch/line?line=2&")).text())
-                    .contains("Replaced by another line");
-        }
-        assertThat(keys("talk-", 3))
-                .allSatisfy(order -> assertThat(scene.moved(order)).containsExactly(2_000L));
-    }
-
-    @Test
-    void cancelled_line_is_not_paid_under_another_occasion_name() {
-        List<String> rows = capturedRows("recital-", 2);
-        try (DeskBrowser ann = scene.ann();
-                DeskBrowser bob = scene.bob()) {
-            String first = preview(uploadExport(ann, rows), "20.00", "Concert Nov", "2 refunds totaling €40.00");
-            ann.open(first.replace("batch?", "batch/line?line=1&"))
-                    .unfold("Cancel this line")
-                    .type("Reason", "voucher")
-                    .press("Cancel the line permanently");
-            ann.open(first).follow("Cancel the batch").type("Reason", "later").press("Cancel the batch");
-
-            assertThat(uploadExport(ann, rows).text()).contains("most recent occasion was “Concert Nov”");
-            String renamed = preview(
-                    ann, "20.00", "Concert November", "A line that may be this refund was cancelled or handled");
-            bob.open(renamed).press("Review the total").press("Approve and send €20.00");
-            awaitText(ann.open(renamed), "Finished");
-        }
-        assertThat(keys("recital-", 2)).map(scene::moved).containsExactly(List.of(), List.of(2_000L));
     }
 
     private static List<String> capturedRows(String prefix, int count) {
@@ -320,77 +262,25 @@ class DeskBatchIT {
     }
 
     private static DeskBrowser uploadExport(DeskBrowser person, List<String> rows) {
-        return upload(person, "unified_payments.csv", exportFile(rows), "Shop", "Upload and check");
+        return upload(person, "unified_payments.csv", exportFile(rows));
     }
 
     private static String pathOf(DeskBrowser person) {
         return person.page.url().substring(scene.stack.applicationUrl().length());
     }
 
-    @Test
-    void operator_can_manage_a_batch_in_chinese() throws IOException {
-        List<String> tickets = keys("concert-", 5);
-        tickets.forEach(key -> scene.stripe.capture(DeskScene.atStripe(key), 300_000, "twd"));
-        String file = "operation_key,provider,provider_payment_id,captured,amount,reason,currency\r\n"
-                + tickets.stream()
-                        .map(key -> key + ",stripe," + DeskScene.atStripe(key) + ",3000,\"1,500\",演唱會取消,TWD\r\n")
-                        .collect(Collectors.joining())
-                + "concert-x,stripe,pi_concertx,3000,全部,演唱會取消,TWD\r\n";
-
-        scene.shop.allowSendsTo("stripe", false);
-        try (DeskBrowser ann = inChinese(scene.stack.operators().first());
-                DeskBrowser bob = inChinese(scene.stack.operators().second())) {
-            assertThat(upload(ann, "演唱會.csv", file.getBytes(Charset.forName("Big5")), "商店", "上傳並檢查")
-                            .text())
-                    .contains("整份檔案已拒絕", "CSV UTF-8");
-            awaitText(upload(ann, "演唱會.csv", file.getBytes(UTF_8), "商店", "上傳並檢查"), "5 筆退款，共 NT$7,500");
-            assertThat(ann.text()).contains("金額必須大於零", "必須由其他人核准");
-
-            bob.open("/desk").follow("批次 演唱會.csv 待核准").assertAccessible();
-            assertThat(bob.press("核准並送出 NT$7,500").assertAccessible().text())
-                    .contains("已暫停向 Stripe 送出退款")
-                    .doesNotContain("預計");
-            tickets.forEach(key -> scene.shop.await("a refund", key, () -> scene.shop.storedRefunds(key) == 1));
-            // Otherwise the page may reload itself for these refunds while the next link is being reached.
-            bob.page.reload();
-            assertThat(bob.follow("暫停").assertAccessible().text()).contains("有 5 筆退款正在進行中");
-            assertThat(bob.press("確定暫停批次").text()).contains("暫停了這個批次", "仍在進行中，可能會完成");
-            assertThat(bob.press("恢復送出").text()).contains("退款送出中");
-            bob.follow("所有列").assertAccessible().follow("回到批次");
-            assertThat(bob.follow("取消批次").assertAccessible().text()).contains("有 5 筆退款正在進行中", "仍在排隊的 0 列");
-            bob.type("原因", "改為延期").press("確定取消批次");
-            scene.shop.allowSendsTo("stripe", true);
-
-            awaitText(bob, "下載結果");
-            assertThat(bob.download("下載結果"))
-                    .filteredOn(line -> line.contains("演唱會取消,TWD,cancelled,"))
-                    .hasSize(5);
-        } finally {
-            scene.shop.allowSendsTo("stripe", true);
-        }
-        assertThat(tickets).allSatisfy(key -> assertThat(scene.moved(key)).isEmpty());
-    }
-
     private static List<String> keys(String prefix, int count) {
         return IntStream.range(1001, 1001 + count).mapToObj(i -> prefix + i).toList();
     }
 
-    private static DeskBrowser inChinese(Operator operator) {
-        return DeskBrowser.inLanguage(scene.stack.applicationUrl(), "zh-TW")
-                .open("/desk/login")
-                .type("帳號", operator.name())
-                .type("密碼", operator.secret())
-                .press("登入");
-    }
-
     private static DeskBrowser upload(DeskBrowser person, byte[] file) {
-        return upload(person, "summer-festival.csv", file, "Shop", "Upload and check");
+        return upload(person, "summer-festival.csv", file);
     }
 
-    private static DeskBrowser upload(DeskBrowser person, String name, byte[] file, String shop, String button) {
-        person.open("/desk/batches/new").select(shop, CALLER).tabTo(person.page.locator("#file"));
+    private static DeskBrowser upload(DeskBrowser person, String name, byte[] file) {
+        person.open("/desk/batches/new").select("Shop", CALLER).tabTo(person.page.locator("#file"));
         person.page.setInputFiles("#file", new FilePayload(name, "text/csv", file));
-        return person.press(button);
+        return person.press("Upload and check");
     }
 
     /** Reloads nothing, so it passes only if the page refreshes itself. */

@@ -105,6 +105,15 @@ class DeskSessionsTest {
     }
 
     @Test
+    void form_submitted_after_the_session_has_expired_is_not_saved() {
+        DeskClient.Page form = vera.open(PAGE);
+        desk.store.rows.execute("UPDATE SPRING_SESSION SET LAST_ACCESS_TIME = LAST_ACCESS_TIME - 61 * 60000" + own);
+
+        assertThat(form.send(PAGE, "zone", "Asia/Taipei").text())
+                .contains("Your session expired, so nothing was saved");
+    }
+
+    @Test
     void background_polling_does_not_extend_session() {
         desk.store.rows.execute("UPDATE SPRING_SESSION SET LAST_ACCESS_TIME = LAST_ACCESS_TIME - 600000" + own);
         long lastUse = number("SELECT LAST_ACCESS_TIME FROM SPRING_SESSION" + own);

@@ -83,6 +83,8 @@ class DeskLookupIT {
     }
 
     @Test
+    @Tag("long")
+    @Tag("desk")
     void payment_is_registered_only_when_lookup_at_provider_succeeds() {
         scene.stripe.capture("pi_lookuptaken", 5_000, "eur");
         scene.stripe.capture("pi_lookuplost", 5_000, "eur");
@@ -106,6 +108,8 @@ class DeskLookupIT {
     }
 
     @Test
+    @Tag("long")
+    @Tag("desk")
     void imported_refund_is_shown_as_paid_by_another_system() {
         register("lamp-4", """
                 {"provider":"adyen","provider_payment_id":"%s","captured_minor":10000,"currency":"EUR","earlier_refunds":[

@@ -152,6 +152,29 @@ class RefundDialogTest {
     }
 
     @Test
+    void approver_must_have_seen_the_payments_other_refunds() {
+        DeskClient bob = desk.as("bob");
+        Page dialog = dialog(payment, "40");
+        String key = dialog.valueStartingWith("desk-");
+        String approval = "/desk/approval?caller=shop&key=" + key;
+        // This character would reverse the text that follows it.
+        dialog.send(PATH, "reason", "0001 \u202E");
+        Page outdated = bob.open(approval);
+        assertThat(outdated.text()).contains("0001 \uFFFD").doesNotContain("has other refunds");
+
+        desk.store.accepted(payment);
+
+        assertThat(outdated.send("/desk/approvals/approve", "alone", "").text())
+                .contains("was not approved: The refund or payment changed");
+        assertThat(bob.open(approval).text()).contains("has other refunds");
+        Page waiting = bob.open("/desk?cause=held_approval");
+        assertThat(waiting.text()).contains("€40.00 Payment’s other refunds: €15.00");
+        assertThat(waiting.select("[name=listed][value*=" + key + "]"))
+                .as("in “Approve all”")
+                .isEmpty();
+    }
+
+    @Test
     void recording_small_manual_payout_needs_no_second_approval() {
         Page page = paymentPage(payment);
         assertThat(page.text()).contains("Corrections of up to €1.00 take effect immediately");

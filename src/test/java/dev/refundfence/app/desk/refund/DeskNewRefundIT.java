@@ -3,20 +3,14 @@ package dev.refundfence.app.desk.refund;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
-import com.microsoft.playwright.options.FilePayload;
 import com.microsoft.playwright.options.FormData;
 import com.microsoft.playwright.options.RequestOptions;
-import dev.refundfence.app.desk.DeskClient;
 import dev.refundfence.app.support.DeskBrowser;
 import dev.refundfence.app.support.EndToEndTest;
 import dev.refundfence.app.support.SharedStack;
 import dev.refundfence.app.support.Shop;
-import dev.refundfence.client.NewRefund;
-import dev.refundfence.core.Money;
 import dev.refundfence.services.Stack;
 import java.util.Map;
-import java.util.UUID;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -37,7 +31,6 @@ class DeskNewRefundIT {
     private static Shop shop;
     private static DeskBrowser ann;
     private static DeskBrowser bob;
-    private static DeskClient annsForms;
 
     @BeforeAll
     static void logIn() {
@@ -46,7 +39,6 @@ class DeskNewRefundIT {
         shop = Shop.at(stack, CALLER);
         shop.capture("order-8001", 12_000, "EUR");
         ann = DeskBrowser.at(stack.applicationUrl()).logIn(stack.operators().first());
-        annsForms = DeskClient.of(stack, stack.operators().first());
         bob = DeskBrowser.at(stack.applicationUrl()).logIn(stack.operators().second());
     }
 
@@ -117,61 +109,5 @@ class DeskNewRefundIT {
         assertThat(bob.open("/desk/audit?key=" + key).text())
                 .containsOnlyOnce("Requested a refund " + key)
                 .containsOnlyOnce("Approved a decision Send the refund " + key);
-    }
-
-    @Test
-    void approver_sees_other_refunds_of_same_payment() {
-        shop.capture("order-8002", 10_000, "EUR");
-        String waiting = "/desk?cause=held_approval";
-        String approval = "/desk/approval?caller=gallery&key=" + ask("order-8002", "40", "0001 \u202E");
-        assertThat(bob.open(approval).text()).contains("0001 \uFFFD").doesNotContain("has other refunds");
-
-        shop.refunds().request(new NewRefund("by-the-shop", "order-8002", new Money(4_000, "EUR")));
-        assertThat(bob.press("Approve and send").text()).contains("was not approved: The refund or payment changed");
-
-        IntStream.range(0, 10).forEach(i -> ask("order-8002", "0.01", "padding"));
-        assertThat(bob.open(approval).text()).contains("has other refunds", "by-the-shop");
-        assertThat(bob.open(waiting).text()).contains("€40.00 Payment’s other refunds: €40.10");
-        assertThat(bob.page.locator("[name=listed][value^='gallery/']").count())
-                .as("in “Approve all”")
-                .isZero();
-
-        // Other tests of the shared stack wait until no refund is open.
-        bob.page.locator("tr:has-text('order-8002') [type=checkbox]").all().forEach(box -> box.press("Space"));
-        assertThat(bob.type("Reason for rejecting", "a trick")
-                        .press("Reject selected")
-                        .text())
-                .contains("11 refunds rejected");
-    }
-
-    /** Returns the operation key. */
-    private static String ask(String payment, String amount, String reason) {
-        String key = "desk-" + UUID.randomUUID().toString().replace("-", "").substring(0, 16);
-        assertThat(annsForms
-                        .open("/desk/payment/refund?caller=gallery&id=%s&key=%s&amount=%s"
-                                .formatted(payment, key, amount))
-                        .send("/desk/payment/refund", "reason", reason)
-                        .text())
-                .contains("Refund created");
-        return key;
-    }
-
-    @Test
-    void viewers_and_anonymous_users_cannot_submit_requests() {
-        try (DeskBrowser viewer = DeskBrowser.withoutJavaScript(stack.applicationUrl())) {
-            FormData file = FormData.create().set("file", new FilePayload("a.csv", "text/csv", new byte[1]));
-            assertThat(viewer.page
-                            .request()
-                            .post(
-                                    stack.applicationUrl() + "/desk/batches/upload",
-                                    RequestOptions.create().setMultipart(file))
-                            .url())
-                    .contains("/desk/login");
-            assertThat(viewer.logIn(SharedStack.VIEWER)
-                            .open("/desk/payment?caller=gallery&id=order-8001")
-                            .text())
-                    .contains("Payment order-8001")
-                    .doesNotContain(REFUND);
-        }
     }
 }

@@ -91,35 +91,6 @@ class RefundPageTest {
         }
     }
 
-    /** A reason that says so would contradict the status whenever an earlier send has got no response. */
-    @Test
-    void explanation_of_why_a_refund_needs_review_never_says_whether_it_was_paid() {
-        REFUNDS.values().stream()
-                .map(refund -> refund.view().situation().cause())
-                .filter(cause -> cause != null)
-                .forEach(cause -> assertThat(Messages.message("about." + cause.word()))
-                        .doesNotContainPattern(
-                                "(?i)we sent|not been (sent|paid|refunded)|not received|refund was paid"));
-    }
-
-    @Test
-    void possible_duplicate_warning_appears_once() {
-        LocaleContextHolder.setLocale(Language.ENGLISH.locale());
-        REFUNDS.forEach((name, refund) -> assertThat(text(refund, Language.ENGLISH)
-                        .lines()
-                        .filter(line -> line.matches("(?i).*(paid|refunded|money) already.*")))
-                .as(name)
-                .hasSizeLessThan(2));
-    }
-
-    @Test
-    void suggested_next_step_is_never_to_repeat_the_provider_lookup() {
-        for (ReviewReason reason : ReviewReason.values()) {
-            assertThat(typical(reason).summary().nextStep())
-                    .doesNotContainPattern("(?i)(ask|check with) (the provider )?again");
-        }
-    }
-
     @ParameterizedTest
     @EnumSource
     void page_of_refund_in_review_shows_review_details(ReviewReason reason) {

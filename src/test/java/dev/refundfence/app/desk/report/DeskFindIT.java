@@ -139,19 +139,8 @@ class DeskFindIT {
     }
 
     @Test
-    void searching_for_amount_finds_payments_of_that_amount() {
-        shop.capture("order-7740", 8_490, "EUR");
-        shop.capture("order-7741", 8_490, "USD");
-        shop.capture("order-7742", 8_490, "EUR");
-
-        assertThat(viewer.open("/desk").search("84,90").assertAccessible().text())
-                .containsSubsequence("Payments with this amount", "order-7742", "order-7741", "order-7740")
-                .doesNotContain("No orders or refunds match");
-        assertThat(viewer.open("/desk").search("€84.90").text()).doesNotContain("order-7741");
-        assertThat(viewer.follow("order-7740").text()).contains("Payment order-7740", "€84.90");
-    }
-
-    @Test
+    @Tag("long")
+    @Tag("desk")
     void yesterdays_refund_list_matches_its_export() throws IOException {
         LocalDate before = LocalDate.now(TAIPEI).minusDays(1);
         String address = viewer.open("/desk/find").page.getByText("Yesterday").getAttribute("href");

@@ -15,6 +15,7 @@ import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.PaymentHint;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.refund.Fence;
+import dev.refundfence.refund.RefundState;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -54,6 +55,7 @@ class DecisionPagesTest {
 
         desk.dispute(refund, Dispute.Status.WON);
         assertThat(ann.open(desk.page("refund", refund)).offered()).containsExactly("paid_another_way");
+        assertThat(desk.as("vera").open(desk.page("refund", refund)).offered()).isEmpty();
     }
 
     @Test
@@ -223,6 +225,17 @@ class DecisionPagesTest {
     }
 
     @Test
+    void proposal_cannot_be_approved_from_an_outdated_page() {
+        long refund = desk.failed();
+        ann.open(desk.page("refund", refund)).decide(DECIDE, "paid_another_way");
+        Page outdated = bob.open(desk.page("refund", refund));
+        store.accepted(desk.payment(refund));
+
+        assertThat(outdated.send(APPROVE).text()).contains("Nothing was approved");
+        assertThat(store.rows.job(refund).getState()).isEqualTo(RefundState.FAILED);
+    }
+
+    @Test
     void operators_can_mark_failed_refund_as_paid_after_provider_pays_it() {
         long refund = desk.failed();
         desk.paid(refund, "late-" + refund);
@@ -309,13 +322,16 @@ class DecisionPagesTest {
     @Test
     void marking_refunds_as_failed_in_bulk_requires_approval() {
         long refund = store.inReview().jobId();
+        long secondOfPayment =
+                store.inReview(desk.payment(store.closedAsSucceeded().jobId())).jobId();
         String key = desk.key(refund).operationKey().value();
         Page list = ann.open("/desk/many?cause=outcome_unknown");
         assertThat(list.offered()).containsExactly("send_again", "confirm_nothing_moved", "look_up_again");
 
         assertThat(list.text()).contains("Nobody knows", "“Mark as refunded” is not available in bulk");
 
-        String row = list.valueStartingWith("shop/" + key + "/");
+        String row = row(list, refund);
+        assertThat(ticked(list)).contains(row).doesNotContain(row(list, secondOfPayment));
         assertThat(list.decide("/desk/many/decide", "confirm_nothing_moved", "selected", row)
                         .text())
                 .contains("1 of 1 decisions saved", "Decision awaiting approval.");
@@ -325,6 +341,16 @@ class DecisionPagesTest {
         assertThat(ticked(proposals)).as("the provider may have paid it").doesNotContain(proposal);
         assertThat(proposals.send("/desk/many/approve", "selected", proposal).text())
                 .contains(key + " Decision applied. Failed");
+    }
+
+    @Test
+    void manual_payout_cannot_be_recorded_through_the_bulk_form() {
+        long refund = store.inReview().jobId();
+        Page list = ann.open("/desk/many?cause=outcome_unknown");
+
+        assertThat(list.decide("/desk/many/decide", "paid_another_way", "selected", row(list, refund))
+                        .text())
+                .contains(key(refund) + " Not saved This item cannot be decided in bulk");
     }
 
     @Test

@@ -96,6 +96,8 @@ class InboxTest {
         Page after = held.send("/desk/approvals/approve", "refund", held.valueStartingWith("shop/" + asked + "/"));
         assertThat(after.text()).contains("1 refund approved");
         assertThat(countInMenu(after)).isEqualTo(before + 3);
+        Page cancelled = bob.open("/desk/batch/cancel?id=" + batch).send("/desk/batch/cancel", "reason", "wrong file");
+        assertThat(countInMenu(cancelled)).isEqualTo(before + 2);
     }
 
     @Test

@@ -67,6 +67,35 @@ class UnpaidCustomersIT {
     }
 
     @Test
+    void shop_cannot_retry_a_refund_request_that_an_operator_dismissed() {
+        var request = new NewRefund("rma-8841", "pay-rma-8841", new Money(3_000, "EUR"));
+        assertThat(scene.shop.refunds().request(request)).isInstanceOf(Acceptance.Deferred.class);
+
+        assertThat(ann.open("/desk").text()).contains("1 rejected request: Unknown payment", "rma-8841");
+        ann.assertAccessible().search("pay-rma-8841");
+        assertThat(ann.assertAccessible().text())
+                .contains("rma-8841", "€30.00", "Unknown payment")
+                .doesNotContain("No orders or refunds match");
+
+        ann.follow("rma-8841").assertAccessible();
+        ann.toggle("rma-8841").type("Reason", "took a voucher").doubleClick("Dismiss");
+        assertThat(ann.text()).contains("1 request was dismissed");
+        assertThat(ann.page.reload().text()).doesNotContain("was dismissed", "already been dismissed");
+        assertThat(ann.open("/desk").text()).doesNotContain("rma-8841");
+        assertThat(ann.open("/desk/audit?action=dismiss_request").text()).contains("rma-8841", "took a voucher");
+        assertThat(scene.shop.refunds().request(request))
+                .isInstanceOfSatisfying(
+                        Acceptance.Rejected.class,
+                        rejected -> assertThat(rejected.code()).isEqualTo("operation_key_cancelled"));
+        scene.capture("rma-8841", CAPTURED);
+        scene.shop.refunds().request(request);
+        assertThat(scene.shop.state("rma-8841")).isEqualTo("cancelled");
+        assertThat(scene.moved("rma-8841")).isEmpty();
+    }
+
+    @Test
+    @Tag("long")
+    @Tag("desk")
     void requests_that_reuse_a_key_are_in_the_inbox_and_never_change_its_refund() {
         Set.of("rma-902", "rma-903", "rma-904").forEach(order -> scene.capture(order, CAPTURED));
         scene.shop.refunds().request(new NewRefund("T-8", "pay-rma-902", new Money(1_000, "EUR")));
@@ -99,6 +128,8 @@ class UnpaidCustomersIT {
     }
 
     @Test
+    @Tag("long")
+    @Tag("desk")
     void double_click_says_check_first_and_is_marked_as_possibly_settled() {
         scene.capture("rma-905", CAPTURED);
         String body = """
@@ -120,6 +151,8 @@ class UnpaidCustomersIT {
     }
 
     @Test
+    @Tag("long")
+    @Tag("desk")
     void request_that_waits_for_the_provider_is_not_called_rejected_and_leaves_when_it_is_accepted() {
         scene.capture("rma-906", CAPTURED);
         String body = """
@@ -142,6 +175,41 @@ class UnpaidCustomersIT {
         http.post("/v1/refunds", "rma-906", body);
         scene.shop.awaitState("rma-906", "succeeded");
         assertThat(ann.open("/desk").text()).doesNotContain("rma-906");
+    }
+
+    /** The conflict's key has no refund yet, because the key's first request waits for the provider. */
+    @Test
+    @Tag("long")
+    @Tag("desk")
+    void conflict_is_shown_and_dismissing_it_leaves_the_waiting_request_alone() {
+        scene.capture("rma-951", CAPTURED);
+        scene.capture("rma-952", CAPTURED);
+        scene.stripe.failAtGateway(request -> request.path().contains(DeskScene.atStripe("rma-951")));
+        try {
+            assertThat(scene.shop.refunds().request(NewRefund.remainingBalance("W-8", "pay-rma-951", "EUR")))
+                    .isInstanceOf(Acceptance.Deferred.class);
+            assertThat(scene.shop.refunds().request(new NewRefund("W-8", "pay-rma-952", new Money(4_000, "EUR"))))
+                    .isInstanceOf(Acceptance.Conflict.class);
+
+            assertThat(ann.search("W-8").text()).contains("pay-rma-951", "pay-rma-952", "€40.00");
+            assertThat(ann.open("/desk")
+                            .follow("Check first: 1 request with")
+                            .unfold("Error message")
+                            .text())
+                    .contains("pay-rma-952", "which is waiting for the provider");
+            assertThat(ann.toggle("W-8")
+                            .type("Reason", "a test order")
+                            .press("Dismiss")
+                            .text())
+                    .contains("1 request was dismissed");
+        } finally {
+            scene.stripe.failAtGateway(_ -> false);
+        }
+
+        scene.shop.await("the refund", "W-8", () -> !scene.moved("rma-951").isEmpty());
+        scene.shop.awaitState("W-8", "succeeded");
+        assertThat(scene.moved("rma-951")).containsExactly(10_000L);
+        assertThat(scene.moved("rma-952")).isEmpty();
     }
 
     private static void confirmAndApprove() {

@@ -95,6 +95,8 @@ class DeskReconciliationIT {
     }
 
     @Test
+    @Tag("long")
+    @Tag("desk")
     void invalid_files_are_rejected_and_suspicious_files_need_confirmation() throws IOException {
         String strangers = HEADER
                 + IntStream.range(0, 20)
