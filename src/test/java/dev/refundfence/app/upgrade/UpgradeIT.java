@@ -29,11 +29,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -44,9 +42,6 @@ import tools.jackson.databind.JsonNode;
 @Tag("service")
 @Tag("slow")
 class UpgradeIT {
-
-    /** Each upgrade takes about a minute, so CI runs only this one. */
-    private static final Dump DUMP_IN_CI = new Dump("0.3.0");
 
     private static Stack stack;
     private static JdbcClient administrator;
@@ -74,24 +69,9 @@ class UpgradeIT {
         }
     }
 
-    @Test
-    void upgrade_loses_nothing_and_pays_open_refunds_once() throws IOException, SQLException {
-        upgradeAndFinishRefunds(DUMP_IN_CI);
-    }
-
     @ParameterizedTest
-    @MethodSource("otherDumps")
-    @Tag("long")
-    @Tag("recovery")
-    void upgrade_from_every_other_release_loses_nothing(Dump dump) throws IOException, SQLException {
-        upgradeAndFinishRefunds(dump);
-    }
-
-    static Stream<Dump> otherDumps() throws IOException {
-        return Dump.all().stream().filter(dump -> !dump.equals(DUMP_IN_CI));
-    }
-
-    private void upgradeAndFinishRefunds(Dump dump) throws IOException, SQLException {
+    @MethodSource("dev.refundfence.app.upgrade.Dump#all")
+    void upgrade_loses_nothing_and_pays_open_refunds_once(Dump dump) throws IOException, SQLException {
         emptyDatabaseAndTemporal();
         dump.loadInto(stack.applicationSchema());
         List<String> records = Snapshots.records(administrator);
