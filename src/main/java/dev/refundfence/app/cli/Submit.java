@@ -239,7 +239,10 @@ final class Submit implements Callable<Integer> {
                     batch = readBatch(api, api.send(HttpMethod.GET, "/batches/" + first.id(), null));
                     answeredAt = System.nanoTime();
                     bar.stepTo(done.applyAsLong(batch));
-                    bar.setMessage(hasState(batch, "running") ? formatCounts(progressOf(batch).outcomes()) : "");
+                    bar.setMessage(
+                            hasState(batch, "running")
+                                    ? formatCounts(progressOf(batch).outcomes())
+                                    : "");
                 } catch (NoResponseException outage) {
                     if (System.nanoTime() - answeredAt > MAX_TOLERATED_OUTAGE.toNanos()) {
                         throw outage;

@@ -133,7 +133,8 @@ class BatchesController {
     BatchPage list(Principal caller, @Valid @ParameterObject BatchPageQuery query) {
         int size = query.size();
         String cursor = query.cursor();
-        List<Batch> page = batches.list(Scope.of(toCaller(caller)), toCaller(caller), cursor == null ? null : Long.valueOf(cursor), size);
+        List<Batch> page = batches.list(
+                Scope.of(toCaller(caller)), toCaller(caller), cursor == null ? null : Long.valueOf(cursor), size);
         return new BatchPage(
                 page.stream().map(batch -> BatchResponse.of(batch, null, null)).toList(),
                 page.size() < size ? null : "" + page.getLast().id());

@@ -155,7 +155,15 @@ class UnknownSettingsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"REFUNDS", "REFUNDS_DB", "REFUND_DB", "REFUNDS_TEMPORAL", "REFUNDS_PROVIDERS", "REFUNDS_CALLERS_SHOP"})
+    @ValueSource(
+            strings = {
+                "REFUNDS",
+                "REFUNDS_DB",
+                "REFUND_DB",
+                "REFUNDS_TEMPORAL",
+                "REFUNDS_PROVIDERS",
+                "REFUNDS_CALLERS_SHOP"
+            })
     void environment_variables_injected_by_kubernetes_are_not_mistaken_for_settings(String service) {
         variables.putAll(Map.of(
                 service + "_SERVICE_HOST", "10.0.0.7",

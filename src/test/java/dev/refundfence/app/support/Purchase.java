@@ -225,16 +225,6 @@ public record Purchase(String provider, String id) {
         });
     }
 
-    /** Waits until no worker has the refund, and none is due to take it. */
-    public void awaitPause(String refund) {
-        await("a pause of " + refund, () -> {
-            Response now = refund(refund);
-            return isDecided(now)
-                    || (now.text("state").equals("ready")
-                            && (now.text("next_run_at").isEmpty() || isDueLater(now)));
-        });
-    }
-
     private static boolean isDecided(Response refund) {
         return !refund.text("state").matches("ready|running");
     }

@@ -24,8 +24,7 @@ final class GuardSearch {
     /** Searches the guard's scenario with all guards in place. */
     static SearchResult searchWithAllGuards(Guard guard) {
         Setting setting = guard.scenario.setting();
-        return search(setting, EnumSet.allOf(Violation.class))
-                .run();
+        return search(setting, EnumSet.allOf(Violation.class)).run();
     }
 
     /** Searches {@code base} for safety violations without the guard. */

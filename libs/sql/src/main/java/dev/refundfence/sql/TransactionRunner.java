@@ -218,7 +218,8 @@ public abstract class TransactionRunner<X extends DSLContext> {
     }
 
     private static DatabaseFailedException translateException(Exception e) {
-        Exception source = Causes.find(e, SQLException.class).map(Exception.class::cast).orElse(e);
+        Exception source =
+                Causes.find(e, SQLException.class).map(Exception.class::cast).orElse(e);
         String message = String.valueOf(source.getMessage());
         if (errorCode(e) == DUPLICATE_KEY) {
             return new DuplicateKeyException(message, e);

@@ -43,7 +43,6 @@ public final class FakeStripe extends FakeProvider {
     private final Map<String, Long> amountsLeftOutOfTotal = new HashMap<>();
     private final Map<String, RefundRequest> heldRequestByPayment = new HashMap<>();
     private final Map<String, String> nextRejectionByPayment = new HashMap<>();
-    private final Map<String, String> lastingRejectionByPayment = new HashMap<>();
     private final Map<String, String> refundReasonByPayment = new HashMap<>();
     private final Map<String, String> refundCurrencies = new HashMap<>();
     private final Map<String, Long> uncapturedAmounts = new HashMap<>();
@@ -245,11 +244,6 @@ public final class FakeStripe extends FakeProvider {
         refundOrReject(Objects.requireNonNull(heldRequestByPayment.remove(payment)));
     }
 
-    /** Like {@link #rejectNext}, but for every refund request of this payment from now on. */
-    public synchronized void rejectAlways(String payment, String errorFields) {
-        lastingRejectionByPayment.put(payment, errorFields);
-    }
-
     /** This payment's pending, cancelled or failed refunds show {@code reason} as their {@code pending_reason} or {@code failure_reason}. */
     public synchronized void setRefundReason(String payment, String reason) {
         refundReasonByPayment.put(payment, reason);
@@ -311,8 +305,7 @@ public final class FakeStripe extends FakeProvider {
 
     @Override
     Response refundOrReject(RefundRequest send) {
-        String rejection =
-                lastingRejectionByPayment.getOrDefault(send.payment(), nextRejectionByPayment.remove(send.payment()));
+        String rejection = nextRejectionByPayment.remove(send.payment());
         if (APPROVAL_REQUIRED.equals(rejection)) {
             heldRequestByPayment.put(send.payment(), send);
         }

@@ -175,8 +175,8 @@ class BatchPagesTest {
                 new BatchLine.Request(new OperationKey("k-" + payment), payment, 100L, "EUR", null, null, Map.of());
         List<BatchLine> lines = List.of(new BatchLine.Parsed(2, List.of(payment), request));
         Batch wrong = batch();
-        var file =
-                new BatchUploads.FileInfo(StoreFixture.SHOP, "ann", "right.csv", wrong.header(), wrong.format(), null, id);
+        var file = new BatchUploads.FileInfo(
+                StoreFixture.SHOP, "ann", "right.csv", wrong.header(), wrong.format(), null, id);
         long corrected = store.engine
                 .batchUploads
                 .upload(file, lines.iterator(), payment + "corrected")

@@ -1,9 +1,7 @@
 package dev.refundfence.provider.stripe;
 
 import static dev.refundfence.provider.stripe.StripeSends.PROVIDER_KEY;
-import static dev.refundfence.provider.stripe.StripeSends.error;
 import static dev.refundfence.provider.stripe.StripeSends.gateway;
-import static dev.refundfence.provider.stripe.StripeSends.known;
 import static dev.refundfence.provider.stripe.StripeSends.page;
 import static dev.refundfence.provider.stripe.StripeSends.refund;
 import static dev.refundfence.provider.stripe.StripeSends.sendRequest;
