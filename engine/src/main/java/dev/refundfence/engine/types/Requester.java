@@ -15,14 +15,10 @@ public sealed interface Requester {
     String operatorName();
 
     /** Whether this requester's refunds are already approved when they are submitted. */
-    default boolean isApproved() {
-        return false;
-    }
+    boolean isApproved();
 
     /** Whether the inbox has one item for all of this requester's failed refunds, instead of one for each. */
-    default boolean listsOwnFailures() {
-        return this instanceof Batch;
-    }
+    boolean listsOwnFailures();
 
     /** The caller itself. All refunds that a caller requests one by one share this requester. */
     record Shop() implements Requester {
@@ -35,6 +31,16 @@ public sealed interface Requester {
         @Override
         public @Nullable String operatorName() {
             return null;
+        }
+
+        @Override
+        public boolean isApproved() {
+            return false;
+        }
+
+        @Override
+        public boolean listsOwnFailures() {
+            return false;
         }
     }
 
@@ -49,6 +55,16 @@ public sealed interface Requester {
         @Override
         public String operatorName() {
             return name;
+        }
+
+        @Override
+        public boolean isApproved() {
+            return false;
+        }
+
+        @Override
+        public boolean listsOwnFailures() {
+            return false;
         }
     }
 
@@ -68,6 +84,11 @@ public sealed interface Requester {
         @Override
         public @Nullable String operatorName() {
             return uploadedBy;
+        }
+
+        @Override
+        public boolean listsOwnFailures() {
+            return true;
         }
     }
 }
