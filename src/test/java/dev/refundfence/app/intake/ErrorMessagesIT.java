@@ -195,6 +195,7 @@ class ErrorMessagesIT {
 
         assertThatThrownBy(() -> client.request(new NewRefund("lost", "order-1", new Money(1_500, "EUR"))))
                 .hasMessageContainingAll(API.url() + "/v1", "refund-fence.url");
+        assertThatThrownBy(() -> client.status("lost")).hasMessageContaining("refund-fence.url");
     }
 
     private static Response register(String paymentId, String provider, String providersId, String currency) {

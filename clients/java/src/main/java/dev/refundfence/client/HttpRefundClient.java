@@ -62,7 +62,6 @@ public final class HttpRefundClient implements RefundClient {
      * @throws IllegalArgumentException if the address, the caller's name or the secret is malformed
      */
     public HttpRefundClient(URI address, String caller, String secret, Duration timeout, HttpClient http) {
-        // The address is checked strictly, because with a wrong path status() would report every refund as not found.
         if (!address.toString().matches("https?://[^/?#@]+(/[\\w.~-]+)*/?") || address.getHost() == null) {
             throw new IllegalArgumentException(
                     "the address must look like https://host:port or https://host/path, without a user or a query");
@@ -176,7 +175,7 @@ public final class HttpRefundClient implements RefundClient {
     public Optional<Refund> status(String key) {
         JsonFields.requireValidId("key", key);
         Response response = call("GET", REFUNDS_PATH + "/" + key, null, new byte[0]);
-        if (response.errorCode().equals("not_found")) {
+        if (response.isMissingResource()) {
             return Optional.empty();
         }
         if (!response.isSuccessFor("operation_key", key)) {
@@ -326,6 +325,11 @@ public final class HttpRefundClient implements RefundClient {
         /** The error code; empty if this is not an error response from Refund Fence. */
         String errorCode() {
             return status >= 400 ? textFieldOrEmpty("code") : "";
+        }
+
+        boolean isMissingResource() {
+            return errorCode().equals("not_found")
+                    && !textFieldOrEmpty("missing").equals("endpoint");
         }
 
         String requireRejectionCode() {

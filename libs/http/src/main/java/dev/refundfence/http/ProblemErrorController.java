@@ -38,7 +38,7 @@ public class ProblemErrorController implements ErrorController {
 
     static ProblemDetail problemForStatus(int status) {
         return switch (status) {
-            case 404 -> RequestProblem.NOT_FOUND.toProblem("no such endpoint");
+            case 404 -> RequestProblem.unknownEndpoint("no such endpoint");
             case 405 -> RequestProblem.METHOD_NOT_ALLOWED.toProblem("this path does not support this HTTP method");
             default ->
                 status < 500

@@ -44,8 +44,7 @@ public abstract class ProblemResponses {
         OpenApiResourceNotFoundException.class
     })
     void unknownPath(HttpServletRequest request, HttpServletResponse response) throws IOException {
-        ProblemWriter.write(
-                response, RequestProblem.NOT_FOUND.toProblem("no such endpoint: " + request.getRequestURI()));
+        ProblemWriter.write(response, RequestProblem.unknownEndpoint("no such endpoint: " + request.getRequestURI()));
     }
 
     @ExceptionHandler

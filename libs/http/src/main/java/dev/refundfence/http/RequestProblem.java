@@ -1,10 +1,14 @@
 package dev.refundfence.http;
 
 import dev.refundfence.signature.VerificationResult;
+import org.springframework.http.ProblemDetail;
 
 /** The error codes that any request can get, in the order in which they are checked. */
 public enum RequestProblem implements ProblemCode {
-    /** The resource does not exist, or you cannot access it. Check the path and ID. */
+    /**
+     * The resource does not exist, or you cannot access it. Check the path and ID. If the error has {@code "missing": "endpoint"}, the path
+     * is wrong, and the resource may exist.
+     */
     NOT_FOUND(404, "Not found"),
     /** The path does not support this HTTP method. Use a method from the {@code Allow} header. */
     METHOD_NOT_ALLOWED(405, "Method not allowed"),
@@ -51,6 +55,13 @@ public enum RequestProblem implements ProblemCode {
     RequestProblem(int status, String title) {
         this.status = status;
         this.title = title;
+    }
+
+    /** The error for an unknown path. It is marked, so that a client with a wrong base URL does not conclude that a refund is missing. */
+    static ProblemDetail unknownEndpoint(String detail) {
+        ProblemDetail problem = NOT_FOUND.toProblem(detail);
+        problem.setProperty("missing", "endpoint");
+        return problem;
     }
 
     static RequestProblem of(VerificationResult.Reason why) {

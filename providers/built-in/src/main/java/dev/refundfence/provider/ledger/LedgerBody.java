@@ -61,9 +61,9 @@ record LedgerBody(Json json, String text) {
         }
     }
 
-    /** The {@code code} of an error body; empty if there is none. */
+    /** The {@code code} of an error body; empty if there is none, or if the path was wrong, which says nothing about the entry. */
     String errorCode() {
-        return Truncate.code(string("code"));
+        return string("missing").equals("endpoint") ? "" : Truncate.code(string("code"));
     }
 
     /** The body as an entry; null if a required field is missing or has the wrong type. */

@@ -215,6 +215,8 @@ class LedgerResponsesTest {
     @Test
     void refund_counts_as_not_found_only_if_the_ledger_explicitly_says_so() {
         assertThat(lookedUp(404, problem(404, "not_found"))).isEqualTo(new NotFound("by idempotency key"));
+        assertThat(lookedUp(404, "{\"code\":\"not_found\",\"missing\":\"endpoint\"}"))
+                .isInstanceOf(Unknown.class);
         assertThat(lookedUp(410, problem(410, "not_found"))).isInstanceOf(Unknown.class);
         assertThat(lookedUp(404, entry("OK", 1500))).isInstanceOf(Unknown.class);
     }
