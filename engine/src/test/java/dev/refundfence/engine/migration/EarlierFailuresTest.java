@@ -61,7 +61,7 @@ class EarlierFailuresTest {
         store.asOwner("UPDATE refund_jobs SET batch_id = 1 WHERE id = " + fail(store.payment()));
         store.asOwner("UPDATE refund_jobs SET waits_for = NULL WHERE state = 'failed'");
 
-        store.asOwner(Scripts.statements("db/migration/V3.1__unpaid_customers.sql").stream()
+        store.asOwner(Scripts.statements("db/migration/V4__inbox_movements_corrections.sql").stream()
                 .filter(statement -> statement.startsWith("UPDATE refund_jobs"))
                 .findAny()
                 .orElseThrow());

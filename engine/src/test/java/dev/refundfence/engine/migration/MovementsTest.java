@@ -93,7 +93,7 @@ class MovementsTest {
 
         store.asOwner("DELETE FROM money_movements");
         store.asOwner(
-                Scripts.statements("db/migration/V3.3__money_movements.sql").getLast());
+                Scripts.statements("db/migration/V4__inbox_movements_corrections.sql").stream().filter(statement -> statement.startsWith("INSERT INTO money_movements")).findAny().orElseThrow());
 
         assertLists(expected);
         assertThat(movements.ofPayment(StoreFixture.SHOP, desk.paymentOf(paidAfterAll)))

@@ -28,7 +28,7 @@ class OutdatedPreviewsTest {
         shop.checked(BatchFixture.ANN, file("k-1"));
         shop.store.asOwner("UPDATE batches SET outdated_by = NULL");
 
-        shop.store.asOwner(Scripts.statements("db/migration/V4__corrected_files.sql").stream()
+        shop.store.asOwner(Scripts.statements("db/migration/V4__inbox_movements_corrections.sql").stream()
                 .filter(statement -> statement.startsWith("UPDATE batches"))
                 .findAny()
                 .orElseThrow());
