@@ -149,7 +149,17 @@ public final class DeskClient {
         return send("POST", path, FORM, form + "&_csrf=" + csrfToken());
     }
 
-    String csrfToken() {
+    /** Sends only the file, so the other fields must be in the path's query. */
+    public Response upload(String path, String file) {
+        return send(
+                "POST",
+                path,
+                "multipart/form-data; boundary=b",
+                "--b\r\nContent-Disposition: form-data; name=\"file\"; filename=\"a.csv\"\r\n\r\n" + file
+                        + "\r\n--b--\r\n");
+    }
+
+    public String csrfToken() {
         return Jsoup.parse(get("/desk/login").body())
                 .expectFirst("input[name=_csrf]")
                 .val();

@@ -204,11 +204,13 @@ class RepeatedFormsTest {
     void upload_is_a_repeat_only_with_the_same_file() {
         String file = "operation_key,payment_id,amount,currency\nk-1," + desk.store.payment() + ",1.00,EUR\n";
         String path = "/desk/batches/upload?caller=shop&_form=1&_csrf=" + ann.csrfToken();
-        Response first = upload(path, file);
+        Response first = ann.upload(path, file);
 
-        assertThat(upload(path, file).location()).isEqualTo(first.location()).startsWith("/desk/batch?id=");
+        assertThat(ann.upload(path, file).location())
+                .isEqualTo(first.location())
+                .startsWith("/desk/batch?id=");
         assertThat(ann.open(first.location()).select(NOTICE)).isEmpty();
-        assertThat(upload(path, file.replace("1.00", "2.00")).location()).isNotEqualTo(first.location());
+        assertThat(ann.upload(path, file.replace("1.00", "2.00")).location()).isNotEqualTo(first.location());
     }
 
     @Test
@@ -234,15 +236,6 @@ class RepeatedFormsTest {
                 response.location(),
                 actions(),
                 Jsoup.parse(page.body()).select(NOTICE).text());
-    }
-
-    private Response upload(String path, String file) {
-        return ann.send(
-                "POST",
-                path,
-                "multipart/form-data; boundary=b",
-                "--b\r\nContent-Disposition: form-data; name=\"file\"; filename=\"a.csv\"\r\n\r\n" + file
-                        + "\r\n--b--\r\n");
     }
 
     private static String returned() {

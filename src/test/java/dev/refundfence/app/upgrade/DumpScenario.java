@@ -4,7 +4,9 @@ import static dev.refundfence.app.upgrade.RecordedProviders.ACTIVE;
 import static dev.refundfence.app.upgrade.RecordedProviders.PAUSED;
 import static dev.refundfence.app.upgrade.Users.ok;
 import static dev.refundfence.services.Waits.await;
+import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.app.desk.DeskClient;
 import dev.refundfence.app.support.Http.Response;
 import dev.refundfence.app.support.OperatorProbe;
 import dev.refundfence.app.support.TestSql;
@@ -23,6 +25,8 @@ import tools.jackson.databind.JsonNode;
  */
 final class DumpScenario {
 
+    private static final String HEADER = "operation_key,payment_id,amount,currency\n";
+
     private final Users users;
     private final OperatorProbe operators;
     private final Operator reviewer;
@@ -39,6 +43,7 @@ final class DumpScenario {
     /** Ends by killing the application. Returns the shop's requests that it may repeat later. */
     List<Request> play(Receiver events) {
         finishedRefunds();
+        rejectedRequests();
         approvals();
         cases();
         awaitNone("outbox_events WHERE delivered_at IS NULL");
@@ -72,6 +77,19 @@ final class DumpScenario {
 
         possibleDuplicate(ACTIVE, "already_paid");
         decide("already_paid", "already_paid");
+    }
+
+    private void rejectedRequests() {
+        refund(payment(ACTIVE, "reused_key"), "succeeded");
+        assertThat(users.send(refundRequest("reused_key", 1_000)).text("code")).isEqualTo("operation_key_conflict");
+
+        // The payment is registered only after an operator has dismissed its refund request.
+        users.send(refundRequest("dismissed", 3_000));
+        DeskClient.of(users.stack(), reviewer)
+                .open("/desk/rejected")
+                .send("/desk/rejected/dismiss", "selected", "shop/dismissed", "reason", "gave a voucher");
+        send(refundRequest(payment(ACTIVE, "dismissed"), 3_000));
+        users.awaitStatus("dismissed", "cancelled");
     }
 
     private void approvals() {
@@ -157,6 +175,7 @@ final class DumpScenario {
         users.awaitBatch(
                 start(upload("finished", line(ACTIVE, "line_paid", 30) + "line_unknown,unknown,30,EUR\n")), "finished");
         upload("unapproved", line(ACTIVE, "line_unapproved", 70));
+        correctedFile();
 
         String cancelled = start(upload("cancelled", line(PAUSED, "line_cancelled", 30)));
         users.awaitStatus("line_cancelled", "ready");
@@ -171,6 +190,25 @@ final class DumpScenario {
         String paused = start(upload("paused", lines + "ticket_repeated,ticket_11,20,EUR\n"));
         users.awaitStatus("ticket_10", "ready");
         ok(users.send(new Request("POST", "/v1/batches/" + paused + "/pause", "", "")));
+    }
+
+    private void correctedFile() {
+        String wrong = HEADER + line(ACTIVE, "line_corrected", 3);
+        String older = ok(users.send(new Request("POST", "/v1/batches?name=wrong", "", wrong)))
+                .text("id");
+        users.awaitBatch(older, "checked");
+
+        DeskClient desk = DeskClient.of(users.stack(), reviewer);
+        String page = desk.upload(
+                        "/desk/batches/upload?caller=shop&corrects=" + older + "&_form=1&_csrf=" + desk.csrfToken(),
+                        wrong.replace(",3,", ",30,"))
+                .location();
+        String corrected = page.substring("/desk/batch?id=".length());
+        users.awaitBatch(corrected, "checked");
+        DeskClient.of(users.stack(), users.stack().operators().second())
+                .open(page)
+                .send("/desk/batch/approve");
+        users.awaitBatch(corrected, "finished");
     }
 
     private void crashDuringSends() {
@@ -247,9 +285,8 @@ final class DumpScenario {
     }
 
     private Response upload(String name, String lines) {
-        String file = "operation_key,payment_id,amount,currency\n" + lines;
         return users.awaitBatch(
-                ok(send(new Request("POST", "/v1/batches?name=" + name, "", file)))
+                ok(send(new Request("POST", "/v1/batches?name=" + name, "", HEADER + lines)))
                         .text("id"),
                 "checked");
     }

@@ -92,8 +92,10 @@ class MovementsTest {
                 .toList();
 
         store.asOwner("DELETE FROM money_movements");
-        store.asOwner(
-                Scripts.statements("db/migration/V4__inbox_movements_corrections.sql").stream().filter(statement -> statement.startsWith("INSERT INTO money_movements")).findAny().orElseThrow());
+        store.asOwner(Scripts.statements("db/migration/V4__inbox_movements_corrections.sql").stream()
+                .filter(statement -> statement.startsWith("INSERT INTO money_movements"))
+                .findAny()
+                .orElseThrow());
 
         assertLists(expected);
         assertThat(movements.ofPayment(StoreFixture.SHOP, desk.paymentOf(paidAfterAll)))
