@@ -5,7 +5,7 @@
   <parent>
     <groupId>dev.refundfence</groupId>
     <artifactId>refund-fence</artifactId>
-    <version>0.4.0-SNAPSHOT</version>
+    <version>0.4.0</version>
   </parent>
   <artifactId>refund-fence-activities</artifactId>
   <description>The Temporal activities of the refund workflow, which are thin wrappers around the engine.</description>
