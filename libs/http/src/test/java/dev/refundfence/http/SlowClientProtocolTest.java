@@ -53,12 +53,12 @@ class SlowClientProtocolTest {
                 send("POST /read HTTP/1.1\r\nHost"),
                 send("POST /unknown" + HALF_A_BODY),
                 send("POST /upload" + HALF_A_BODY + "2POST /read" + HALF_A_BODY));
-        for (int i = 0; i < 2 * SlowClientProtocol.SLOTS; i++) {
-            send("POST /read" + HALF_A_BODY);
-        }
+        sendCrowd();
 
         assertThat(status(send("POST /read" + HALF_A_BODY + "2"))).isEqualTo("HTTP/1.1 200");
 
+        // A slow request that the server began after the first crowd may have outlasted it.
+        sendCrowd();
         for (Socket socket : slow) {
             assertThat(new String(socket.getInputStream().readAllBytes(), ISO_8859_1))
                     .doesNotContain("/read: 2");
@@ -121,6 +121,12 @@ class SlowClientProtocolTest {
         server = factory.getWebServer(
                 context -> context.addServlet("reader", new Reader()).addMapping("/read", "/upload"));
         server.start();
+    }
+
+    private void sendCrowd() throws IOException {
+        for (int i = 0; i < 2 * SlowClientProtocol.SLOTS; i++) {
+            send("POST /read" + HALF_A_BODY);
+        }
     }
 
     private Socket send(String text) throws IOException {
