@@ -94,9 +94,9 @@ public final class TemporalServer implements AutoCloseable {
         return Optional.ofNullable(uiUrl);
     }
 
-    /** The path of Temporal's command-line tool, if we downloaded it to run this server. */
+    /** The path of Temporal's command-line tool, if we downloaded it. A shell that has read caller.env has that one on its PATH. */
     Optional<Path> downloadedCli() {
-        return source != ServerSource.PATH && control instanceof TemporalProcess process
+        return control instanceof TemporalProcess process && process.program.startsWith(Folders.cache())
                 ? Optional.of(process.program)
                 : Optional.empty();
     }
