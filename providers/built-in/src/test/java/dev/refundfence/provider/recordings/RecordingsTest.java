@@ -214,8 +214,9 @@ class RecordingsTest {
                                     ? account.gateway().send(send)
                                     : account.gateway().lookUp(send, LookupWay.PROVIDER_ID)));
         } else if (id.startsWith("ch_")) {
-            playback.answer("/v1/charges/" + id, 200, response);
-            playback.assume("/v1/refunds", stripeList(List.of()));
+            // We ask for the charge with its refunds, and the recorded request did not.
+            playback.answer(
+                    "/v1/charges/" + id, 200, response.<ObjectNode>deepCopy().set("refunds", stripeList(List.of())));
             FoundPayment found = account.gateway().findPayment(id, exchange.seller());
             playback.judge(
                     "seller's charge",
