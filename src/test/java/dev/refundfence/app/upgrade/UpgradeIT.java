@@ -149,6 +149,11 @@ class UpgradeIT {
         assertThat(byName(stories, paid)).isEqualTo(byName(stories, Story::paidAtEnd));
         assertThat(column("SELECT CONCAT(payment_id, ' ', reason) FROM cases WHERE NOT accepted"))
                 .containsExactly("open_case paid_twice");
+        assertThat(column("SELECT operation_key FROM conflicting_requests WHERE closed_at IS NULL"))
+                .isEqualTo(stories.stream()
+                        .map(Story::name)
+                        .filter("reused_key"::equals)
+                        .toList());
         System.out.println(dump + ", paid in the end: " + byName(stories, paid));
     }
 
