@@ -41,6 +41,11 @@ record Dump(String release) {
         }
     }
 
+    /** The conversion from schema 1 or 2 renames columns and stored words. */
+    boolean needsConversion() {
+        return release.equals("0.1.0") || release.equals("0.2.0");
+    }
+
     Path database() {
         return RELEASES.resolve(release).resolve("database.sql");
     }

@@ -1,5 +1,6 @@
 package dev.refundfence.app.upgrade;
 
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -23,7 +24,8 @@ final class Snapshots {
             SELECT 'column grant', user, table_name, column_name, column_priv FROM mysql.columns_priv WHERE db = DATABASE();
             SELECT 'procedure grant', user, routine_name, proc_priv FROM mysql.procs_priv WHERE db = DATABASE()""";
 
-    private static final String RECORDS = """
+    /** Queries for the facts that every release stores alike, and that no upgrade may lose or change. */
+    static final String COMMON_FACTS = """
             SELECT 'refund', id, caller, operation_key, request_hash, payment_id, provider, provider_key, provider_refund_id, amount_minor,
                 moved_minor, reason, metadata, sent_request, batch_id, requested_by, created_at, closed_at IS NULL FROM refund_jobs;
             SELECT 'transition', id, job_id, actor, at FROM refund_transitions;
@@ -47,14 +49,24 @@ final class Snapshots {
         return lines(sql, SCHEMA).map(line -> line.replaceAll("\\s+", " ")).toList();
     }
 
-    /** The facts that every release stores alike, and that no upgrade may lose or change. */
-    static List<String> records(JdbcClient sql) {
-        return lines(sql, RECORDS).toList();
+    /** Queries for every column that is stored now. Leaves out what a refund waits for, which schema 4 sets for unpaid customers. */
+    static String everyColumn(JdbcClient sql) {
+        sql.sql("SET SESSION group_concat_max_len = 100000").update();
+        return String.join(";\n", sql.sql("""
+                SELECT CONCAT('SELECT ', QUOTE(table_name), ', ', GROUP_CONCAT('`', column_name, '`'), ' FROM ', table_name)
+                FROM information_schema.columns
+                WHERE table_schema = DATABASE() AND table_name <> 'flyway_schema_history' AND IFNULL(generation_expression, '') = ''
+                    AND (table_name, column_name) NOT IN (('refund_jobs', 'waits_for'), ('refund_jobs', 'waiting_since'))
+                GROUP BY table_name""").query(String.class).list());
+    }
+
+    static List<String> records(JdbcClient sql, String queries) {
+        return lines(sql, queries).toList();
     }
 
     private static Stream<String> lines(JdbcClient sql, String queries) {
         return Stream.of(queries.split(";\n"))
                 .flatMap(query -> sql.sql(query).query().listOfRows().stream())
-                .map(row -> row.values().toString());
+                .map(row -> Arrays.deepToString(row.values().toArray()));
     }
 }

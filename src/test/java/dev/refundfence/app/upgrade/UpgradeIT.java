@@ -74,7 +74,8 @@ class UpgradeIT {
     void upgrade_loses_nothing_and_pays_open_refunds_once(Dump dump) throws IOException, SQLException {
         emptyDatabaseAndTemporal();
         dump.loadInto(stack.applicationSchema());
-        List<String> records = Snapshots.records(administrator);
+        String kept = dump.needsConversion() ? Snapshots.COMMON_FACTS : Snapshots.everyColumn(administrator);
+        List<String> records = Snapshots.records(administrator, kept);
         List<String> undelivered = column("SELECT event_id FROM outbox_events WHERE delivered_at IS NULL");
         List<String> delivered = column("SELECT event_id FROM outbox_events WHERE delivered_at IS NOT NULL");
 
@@ -84,7 +85,7 @@ class UpgradeIT {
         List<String> schema = Snapshots.schema(administrator);
         assertThat(without(newSchema, schema)).as("missing from the schema").isEmpty();
         assertThat(without(schema, newSchema)).as("left over in the schema").isEmpty();
-        assertThat(without(records, Snapshots.records(administrator)))
+        assertThat(without(records, Snapshots.records(administrator, kept)))
                 .as("lost or changed")
                 .isEmpty();
 
