@@ -8,6 +8,7 @@ import dev.refundfence.http.ProblemWriter;
 import dev.refundfence.http.RequestProblem;
 import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.DatabaseFailedException;
+import dev.refundfence.sql.TransactionRunner;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.time.Duration;
@@ -35,9 +36,15 @@ public class DatabaseProblems extends ProblemResponses {
     @ExceptionHandler({DatabaseFailedException.class, CommitUnknownException.class})
     void databaseUnavailable(RuntimeException failure, HttpServletResponse response) throws IOException {
         LOG.warn("A request failed on the database: {}", failure.getMessage());
-        String why = failure instanceof DatabaseFailedException failed && failed.isPoolExhausted()
-                ? "all database connections are in use, and the request may be partly processed"
-                : "the database is unavailable, and it is unknown whether the request was saved";
+        String why = switch (failure) {
+            case DatabaseFailedException failed
+            when failed.isPoolExhausted() ->
+                "all database connections are in use, and the request may be partly processed";
+            case DatabaseFailedException failed
+            when TransactionRunner.errorCode(failed) == TransactionRunner.LOCK_WAIT_TIMEOUT ->
+                "the request waited too long for a database lock, and may be partly processed";
+            default -> "the database is unavailable, and it is unknown whether the request was saved";
+        };
         ProblemWriter.write(
                 response,
                 new ProblemException(

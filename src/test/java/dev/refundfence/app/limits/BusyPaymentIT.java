@@ -38,7 +38,10 @@ class BusyPaymentIT {
             try {
                 http.refund("busy-1", "pay-busy", 900);
                 http.refund("free-1", "pay-free", 900);
-                assertThat(cancelsWhileThePaymentIsLocked()).contains(503);
+                assertThat(cancelsWhileThePaymentIsLocked())
+                        .filteredOn(response -> response.status() == 503)
+                        .extracting(response -> response.text("detail"))
+                        .anyMatch(detail -> detail.startsWith("the request waited too long for a database lock"));
 
                 answer = cancel("free-1").brief();
             } finally {
@@ -51,8 +54,8 @@ class BusyPaymentIT {
         }
     }
 
-    /** The statuses of cancels that wait for the lock at the same time, each on a connection of its own. */
-    private List<Integer> cancelsWhileThePaymentIsLocked() throws SQLException {
+    /** The responses to cancels that wait for the lock at the same time, each on a connection of its own. */
+    private List<Http.Response> cancelsWhileThePaymentIsLocked() throws SQLException {
         try (Connection holder = Invariants.asOwner(stack.applicationSchema()).getConnection();
                 Statement lock = holder.createStatement()) {
             holder.setAutoCommit(false);
@@ -62,7 +65,7 @@ class BusyPaymentIT {
                             () -> CompletableFuture.supplyAsync(() -> cancel("busy-1"), Thread::startVirtualThread))
                     .limit(8)
                     .toList();
-            return cancels.stream().map(cancel -> cancel.join().status()).toList();
+            return cancels.stream().map(CompletableFuture::join).toList();
         }
     }
 

@@ -39,7 +39,7 @@ public enum RequestProblem implements ProblemCode {
     IDEMPOTENCY_KEY_INVALID(400, "Idempotency-Key invalid"),
     /** The JSON is malformed, or a field is missing, invalid or unknown. Fix the field named in {@code detail}. */
     BODY_INVALID(400, "Body invalid"),
-    /** The database is unavailable, and the request may or may not have been applied. Retry the same request. */
+    /** The database is unavailable or busy, and the request may or may not have been applied. Retry the same request. */
     DATABASE_UNAVAILABLE(503, "Database unavailable"),
     /**
      * The database rejected a SQL statement. Ask your administrator to fix the cause (see docs/how-to/runbook.md), then retry the same
