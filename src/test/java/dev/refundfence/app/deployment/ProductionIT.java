@@ -132,20 +132,13 @@ class ProductionIT {
         assertThat(SHOP.movedAtLedger("busy")).hasSize(40);
     }
 
+    // On a starved machine a request may wait too long behind the caller's own ten. That is a 429, and never a 503.
     private static String askInTurn(String key) {
-        return Stream.generate(() -> client.refund(key, "busy", 100))
+        return Stream.generate(() -> client.refund(key, "busy", 100).brief())
                 .limit(10)
-                .filter(response -> !hasWaitedTooLong(response))
+                .filter(answer -> !answer.equals("429 too_many_concurrent_requests"))
                 .findFirst()
-                .orElseThrow()
-                .brief();
-    }
-
-    /** A cold JVM on few cores can keep a request waiting behind the caller's own ten, or for the payment's lock. */
-    private static boolean hasWaitedTooLong(Response response) {
-        return response.brief().equals("429 too_many_concurrent_requests")
-                || (response.status() == 503
-                        && response.text("detail").startsWith("the request waited too long for a database lock"));
+                .orElseThrow();
     }
 
     @Test
