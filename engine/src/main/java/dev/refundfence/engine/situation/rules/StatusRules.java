@@ -119,7 +119,7 @@ record StatusRules(SituationFacts facts) {
         }
         // An earlier chargeback may have paid the customer, however the open dispute ends.
         if (facts.review().disputed() && facts.paidSinceMinor() == 0 && !facts.has(Mark.MAY_BE_PAID_BY_UNSEEN_MONEY)) {
-            // After a double click, the first click's refund has paid the customer.
+            // After a double click, the first click's refund may have paid the customer.
             return facts.has(Mark.REJECTED_FOR_CHANGED_BALANCE)
                     ? MoneyStatus.MAYBE_PAID_OTHERWISE
                     : MoneyStatus.ENDED_AND_DISPUTED;
