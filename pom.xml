@@ -13,7 +13,7 @@
 
   <groupId>dev.refundfence</groupId>
   <artifactId>refund-fence</artifactId>
-  <version>0.4.0</version>
+  <version>0.4.1-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Refund Fence</name>
   <description>A refund service built on Temporal workflows and fenced MySQL writes.</description>

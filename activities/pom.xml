@@ -5,7 +5,7 @@
   <parent>
     <groupId>dev.refundfence</groupId>
     <artifactId>refund-fence</artifactId>
-    <version>0.4.0</version>
+    <version>0.4.1-SNAPSHOT</version>
   </parent>
   <artifactId>refund-fence-activities</artifactId>
   <description>The Temporal activities of the refund workflow, which are thin wrappers around the engine.</description>

@@ -5,7 +5,7 @@
   <parent>
     <groupId>dev.refundfence</groupId>
     <artifactId>refund-fence</artifactId>
-    <version>0.4.0</version>
+    <version>0.4.1-SNAPSHOT</version>
   </parent>
   <artifactId>refund-fence-app</artifactId>
   <description>The application: wiring, dispatcher, health, command line.</description>

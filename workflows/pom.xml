@@ -5,7 +5,7 @@
   <parent>
     <groupId>dev.refundfence</groupId>
     <artifactId>refund-fence</artifactId>
-    <version>0.4.0</version>
+    <version>0.4.1-SNAPSHOT</version>
   </parent>
   <artifactId>refund-fence-workflows</artifactId>
   <description>The refund workflow, the interface of its activities, its payloads and the client that starts it.</description>

@@ -15,7 +15,7 @@
 
   <properties>
     <java.version>25</java.version>
-    <refundfence.version>0.4.0</refundfence.version>
+    <refundfence.version>0.4.1-SNAPSHOT</refundfence.version>
   </properties>
 
   <dependencies>

@@ -10,7 +10,7 @@
   <properties>
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <refundfence.version>0.4.0</refundfence.version>
+    <refundfence.version>0.4.1-SNAPSHOT</refundfence.version>
   </properties>
 
   <dependencies>
