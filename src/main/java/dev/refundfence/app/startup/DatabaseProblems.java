@@ -8,7 +8,6 @@ import dev.refundfence.http.ProblemWriter;
 import dev.refundfence.http.RequestProblem;
 import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.DatabaseFailedException;
-import dev.refundfence.sql.TransactionRunner;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.time.Duration;
@@ -41,8 +40,8 @@ public class DatabaseProblems extends ProblemResponses {
             when failed.isPoolExhausted() ->
                 "all database connections are in use, and the request may be partly processed";
             case DatabaseFailedException failed
-            when TransactionRunner.errorCode(failed) == TransactionRunner.LOCK_WAIT_TIMEOUT ->
-                "the request waited too long for a database lock, and may be partly processed";
+            when failed.isLockBusy() ->
+                "another transaction holds a database lock that the request needs, and the request may be partly processed";
             default -> "the database is unavailable, and it is unknown whether the request was saved";
         };
         ProblemWriter.write(

@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PaymentLocks {
 
-    // The errors of FOR UPDATE NOWAIT on a locked row: 3572 in MySQL, and a lock-wait timeout in MariaDB.
-    private static final Set<Integer> LOCK_BUSY_ERRORS = Set.of(3572, Transactions.LOCK_WAIT_TIMEOUT);
+    private static final Set<Integer> LOCK_BUSY_ERRORS =
+            Set.of(Transactions.LOCK_NOWAIT, Transactions.LOCK_WAIT_TIMEOUT);
 
     private PaymentLocks() {}
 

@@ -16,4 +16,12 @@ public class DatabaseFailedException extends RuntimeException {
     public boolean isPoolExhausted() {
         return getCause() instanceof SQLTransientConnectionException timeout && timeout.getCause() == null;
     }
+
+    /** Whether another transaction held a lock that this one needed. */
+    public boolean isLockBusy() {
+        return switch (TransactionRunner.errorCode(this)) {
+            case TransactionRunner.LOCK_WAIT_TIMEOUT, TransactionRunner.LOCK_NOWAIT, TransactionRunner.DEADLOCK -> true;
+            default -> false;
+        };
+    }
 }

@@ -24,6 +24,9 @@ public abstract class TransactionRunner<X extends DSLContext> {
     /** The error number of a lock-wait timeout. MySQL and MariaDB use the same numbers. */
     public static final int LOCK_WAIT_TIMEOUT = 1205;
 
+    /** The error number of FOR UPDATE NOWAIT on a locked row in MySQL. MariaDB reports a lock-wait timeout instead. */
+    public static final int LOCK_NOWAIT = 3572;
+
     /** The error number that the victim of a deadlock gets. */
     public static final int DEADLOCK = 1213;
 
