@@ -21,7 +21,7 @@
 # ----------------------------------------------------------------------------
 # Apache Maven Wrapper startup batch script, version 3.3.4
 #
-# Changed for this project in two places, each marked "Changed".
+# Changed for this project in one place, marked "Changed".
 #
 # Optional ENV vars
 # -----------------
@@ -140,9 +140,7 @@ esac
 
 # apply MVNW_REPOURL and calculate MAVEN_HOME
 # maven home pattern: ~/.m2/wrapper/dists/{apache-maven-<version>,maven-mvnd-<version>-<platform>}/<hash>
-# Changed: distributionUrl names Apache's archive, whose paths differ from those of a Maven repository.
-mavenVersion="${distributionUrl##*/apache-maven-}"
-[ -z "${MVNW_REPOURL-}" ] || distributionUrl="$MVNW_REPOURL${_MVNW_REPO_PATTERN}apache-maven/${mavenVersion%-bin.zip}/${distributionUrl##*/}"
+[ -z "${MVNW_REPOURL-}" ] || distributionUrl="$MVNW_REPOURL$_MVNW_REPO_PATTERN${distributionUrl#*"$_MVNW_REPO_PATTERN"}"
 distributionUrlName="${distributionUrl##*/}"
 distributionUrlNameMain="${distributionUrlName%.*}"
 distributionUrlNameMain="${distributionUrlNameMain%-bin}"
