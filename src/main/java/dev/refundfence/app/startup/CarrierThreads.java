@@ -17,7 +17,9 @@ class CarrierThreads {
     private static final int AT_LEAST = 32;
 
     CarrierThreads() {
-        var scheduler = ManagementFactory.getPlatformMXBean(VirtualThreadSchedulerMXBean.class);
-        scheduler.setParallelism(Math.max(AT_LEAST, scheduler.getParallelism()));
+        if (System.getProperty("jdk.virtualThreadScheduler.parallelism") == null) {
+            var scheduler = ManagementFactory.getPlatformMXBean(VirtualThreadSchedulerMXBean.class);
+            scheduler.setParallelism(Math.max(AT_LEAST, scheduler.getParallelism()));
+        }
     }
 }

@@ -40,8 +40,7 @@ public class DatabaseProblems extends ProblemResponses {
             when failed.isPoolExhausted() ->
                 "all database connections are in use, and the request may be partly processed";
             case DatabaseFailedException failed
-            when failed.isLockBusy() ->
-                "another transaction holds a database lock that the request needs, and the request may be partly processed";
+            when failed.isLockBusy() -> "a database lock was busy, and the request may be partly processed";
             default -> "the database is unavailable, and it is unknown whether the request was saved";
         };
         ProblemWriter.write(

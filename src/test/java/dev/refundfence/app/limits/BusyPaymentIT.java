@@ -41,7 +41,7 @@ class BusyPaymentIT {
                 assertThat(cancelsWhileThePaymentIsLocked())
                         .filteredOn(response -> response.status() == 503)
                         .extracting(response -> response.text("detail"))
-                        .anyMatch(detail -> detail.startsWith("another transaction holds a database lock"));
+                        .anyMatch(detail -> detail.startsWith("a database lock was busy"));
 
                 answer = cancel("free-1").brief();
             } finally {

@@ -4,11 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.lang.management.ManagementFactory;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import jdk.management.VirtualThreadSchedulerMXBean;
 import org.junit.jupiter.api.Test;
+import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.context.annotation.ClassPathBeanDefinitionScanner;
 
 class CarrierThreadsTest {
 
@@ -19,24 +20,28 @@ class CarrierThreadsTest {
         var scheduler = ManagementFactory.getPlatformMXBean(VirtualThreadSchedulerMXBean.class);
         int before = scheduler.getParallelism();
         scheduler.setParallelism(CORES);
-        new CarrierThreads();
+        var context = new AnnotationConfigApplicationContext();
+        var components = new ClassPathBeanDefinitionScanner(context);
+        components.setResourcePattern("CarrierThreads.class");
+        components.scan(CarrierThreads.class.getPackageName());
+        context.refresh();
+        context.close();
 
         var started = new CountDownLatch(CORES + 1);
         var isComputing = new AtomicBoolean(true);
-        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+        try {
             for (int i = 0; i <= CORES; i++) {
-                threads.execute(() -> {
+                Thread.startVirtualThread(() -> {
                     started.countDown();
                     while (isComputing.get()) {
                         Thread.onSpinWait();
                     }
                 });
             }
-            boolean allStarted = started.await(30, TimeUnit.SECONDS);
-            isComputing.set(false);
 
-            assertThat(allStarted).isTrue();
+            assertThat(started.await(30, TimeUnit.SECONDS)).isTrue();
         } finally {
+            isComputing.set(false);
             scheduler.setParallelism(before);
         }
     }

@@ -14,9 +14,9 @@ class DatabaseProblemsTest {
 
     @ParameterizedTest
     @CsvSource(textBlock = """
-            lock wait timeout, 1205, another transaction holds a database lock
-            deadlock,          1213, another transaction holds a database lock
-            NOWAIT,            3572, another transaction holds a database lock
+            lock wait timeout, 1205, a database lock was busy
+            deadlock,          1213, a database lock was busy
+            NOWAIT,            3572, a database lock was busy
             server shutdown,   1053, the database is unavailable
             """)
     void response_tells_a_busy_lock_from_an_outage(String error, int code, String detail) throws IOException {

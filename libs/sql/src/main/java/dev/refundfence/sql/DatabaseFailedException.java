@@ -17,7 +17,7 @@ public class DatabaseFailedException extends RuntimeException {
         return getCause() instanceof SQLTransientConnectionException timeout && timeout.getCause() == null;
     }
 
-    /** Whether another transaction held a lock that this one needed. */
+    /** Whether another session held a lock that the transaction needed. */
     public boolean isLockBusy() {
         return switch (TransactionRunner.errorCode(this)) {
             case TransactionRunner.LOCK_WAIT_TIMEOUT, TransactionRunner.LOCK_NOWAIT, TransactionRunner.DEADLOCK -> true;
