@@ -16,6 +16,22 @@ class CarrierThreadsTest {
     private static final int CORES = 2;
 
     @Test
+    void configured_parallelism_is_kept() {
+        var scheduler = ManagementFactory.getPlatformMXBean(VirtualThreadSchedulerMXBean.class);
+        int before = scheduler.getParallelism();
+        scheduler.setParallelism(CORES);
+        System.setProperty("jdk.virtualThreadScheduler.parallelism", String.valueOf(CORES));
+        try {
+            var _ = new CarrierThreads();
+
+            assertThat(scheduler.getParallelism()).isEqualTo(CORES);
+        } finally {
+            System.clearProperty("jdk.virtualThreadScheduler.parallelism");
+            scheduler.setParallelism(before);
+        }
+    }
+
+    @Test
     void virtual_thread_starts_while_others_compute_on_every_core() throws InterruptedException {
         var scheduler = ManagementFactory.getPlatformMXBean(VirtualThreadSchedulerMXBean.class);
         int before = scheduler.getParallelism();
@@ -26,6 +42,8 @@ class CarrierThreadsTest {
         components.scan(CarrierThreads.class.getPackageName());
         context.refresh();
         context.close();
+        // Idle carriers of earlier tests would hide a missing component from the check below.
+        assertThat(scheduler.getParallelism()).isGreaterThan(CORES);
 
         var started = new CountDownLatch(CORES + 1);
         var isComputing = new AtomicBoolean(true);
